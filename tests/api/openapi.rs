@@ -64,7 +64,7 @@ async fn client_generators_accept_the_document() {
     let operations = operations(&document);
     let names: BTreeSet<_> = operations.iter().map(|(.., one)| one["operationId"].as_str()).collect();
     assert_eq!(names.len(), operations.len(), "each has a name of its own");
-    // Operation names known from the first release.
+    // Generated clients depend on these operation names.
     for (path, method, name) in [("/v1/accounts", "post", "create"), ("/v1/drops/{id}", "patch", "edit")] {
         assert_eq!(document["paths"][path][method]["operationId"], json!(name));
     }

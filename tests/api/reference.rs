@@ -202,7 +202,7 @@ async fn page_of_limits_is_up_to_date() {
     page.paragraph(
         "Deleting a product that was in no drop frees all but its name. Drops and their products stay, because orders refer \
          to them. A response that is kept for an idempotency key counts for a day. At the quota, open drops keep selling and \
-         can be changed, up to twice the quota. What was stored before release 0.9.0 counts only for pictures.",
+         can be changed, up to twice the quota.",
     );
 
     let about = format!(

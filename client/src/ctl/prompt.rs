@@ -34,7 +34,7 @@ fn ask(question: &str) -> Result<bool, CommandError> {
     Ok(matches!(read_line()?.trim(), "y" | "Y" | "yes"))
 }
 
-/// As [`confirm`], for actions that had no confirmation in earlier versions: without a terminal they proceed.
+/// As [`confirm`], for actions that scripts may take unasked: without a terminal they proceed.
 pub fn confirm_if_interactive(context: &Context, question: &str) -> Result<(), CommandError> {
     if io::stdin().is_terminal() { confirm(context, question) } else { Ok(()) }
 }

@@ -14,7 +14,7 @@ pub struct ListedCharge {
     pub created_at: Timestamp,
     /// The order in its metadata.
     pub order_id: Option<OrderId>,
-    /// The drop in its metadata. Payments of earlier releases name none.
+    /// The drop in its metadata. An old payment may name none.
     pub drop_id: Option<DropId>,
     /// The items in its metadata, as text.
     pub items: Option<String>,
@@ -62,7 +62,7 @@ fn compare_payment(payment: &Payment, charge: &ListedCharge) -> ChargeFinding {
     }
     // If the gateway has also paid one of these, the buyer has got it twice.
     let outside: u64 = payment.refunds.iter().filter(|it| it.is_paid_outside()).map(|it| it.amount).sum();
-    // The first release sent some currencies in other units, so their amounts cannot be compared.
+    // An old payment may be in another unit of its currency, and then the amounts cannot be compared.
     if charge.charged == payment.amount && charge.refunded > payment.refund_requested() - outside {
         return ChargeFinding::RefundNotRecorded;
     }

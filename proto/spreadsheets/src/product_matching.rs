@@ -67,7 +67,7 @@ pub(super) fn find_matches<'a>(
         }
     }
     for product in existing.iter().rev().filter(|product| by_id.contains_key(product.id.as_str())) {
-        // An earlier version may have imported the name with its line breaks.
+        // A stored name may have line breaks.
         if let Some(group) = groups.get_mut(&single_line(&product.name)) {
             group.products.push(product);
         }

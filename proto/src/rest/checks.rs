@@ -37,8 +37,8 @@ pub struct DrawFile {
     #[serde(flatten)]
     pub proof: DrawProof,
     /// The aliases of the entrants whom others were allowed to pass, in order. This is the shop's own statement:
-    /// outsiders cannot verify the reasons. Like the next two fields, it is absent until the drop is over, and for draws
-    /// that closed under version 0.5.0 or earlier. Once present, it never changes.
+    /// outsiders cannot verify the reasons. Like the next two fields, it is absent until the drop is over, and for old
+    /// draws that did not record it. Once present, it never changes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = json!(["als_6EME3RMCTB4G26KMASZY20PS1M"]))]
     pub passed_over: Option<Vec<String>>,

@@ -106,7 +106,7 @@ pub struct Sale {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub taxes: Vec<super::bills::TaxAtRate>,
-    /// Absent for free orders and for those from before 0.6.0.
+    /// Absent for free orders and for old, unnumbered ones.
     pub receipt_number: Option<String>,
     /// Absent for free orders.
     pub payment_method: Option<super::payment_methods::PaymentMethod>,

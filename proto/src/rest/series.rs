@@ -26,7 +26,7 @@ pub struct Series {
     pub fresh_products: Option<Vec<String>>,
     /// `false` until an upgrade of the shop is finished: `repeats` and `fresh` are refused until then.
     pub can_continue: bool,
-    /// `true` if this drop is older than release 0.6.0, so that its products may lack the prices that were set in it.
+    /// `true` if this drop is so old that its products may lack the prices that were set in it.
     pub own_prices: bool,
     /// `drp_…`: the run that sells, or else the next to open, or else the last one.
     pub current_drop_id: String,

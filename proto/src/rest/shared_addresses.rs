@@ -37,7 +37,7 @@ pub struct SharedAddressOrder {
     pub sku: String,
     /// The units of the first line that were not refunded.
     pub quantity: u32,
-    /// All lines, with their names; absent in responses of older releases.
+    /// All lines, with their names.
     #[serde(default)]
     #[builder(default)]
     pub lines: Vec<super::lines::OrderLine>,
@@ -48,10 +48,10 @@ pub struct SharedAddressOrder {
     pub shipped_at: Option<Time>,
     /// As the buyer wrote it.
     pub address: Address,
-    /// `drp_…`; absent in responses of older releases.
+    /// `drp_…`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub drop_id: Option<String>,
-    /// As it was when the order was placed; absent in responses of older releases.
+    /// As it was when the order was placed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub product_name: Option<String>,
 }

@@ -60,8 +60,7 @@ pub struct ListedDrop {
     pub cover_url: Option<String>,
     /// `pic_…`, if `cover_url` is an uploaded picture, for its other sizes.
     pub cover_picture_id: Option<String>,
-    /// The picture to show: `cover_url`, or else the `picture_url` of its product. Absent without a picture. Nodes before
-    /// 0.8.0 leave it out.
+    /// The picture to show: `cover_url`, or else the `picture_url` of its product. Absent without a picture.
     pub picture_url: Option<String>,
     /// Small photos of up to three of its `products`, in the seller's order: paths in the shop, or URLs of pictures from
     /// elsewhere. Absent for a drop without item details.

@@ -61,7 +61,7 @@ pub struct FollowerHistory {
     pub followers: u64,
     /// Whether anybody can list their names. Otherwise only the creator and operators can.
     pub names_are_public: bool,
-    /// Each day (UTC), oldest first. Changes are recorded from state version 4 on; earlier days show none.
+    /// Each day (UTC), oldest first. Days before the shop began to record changes show none.
     pub days: Vec<FollowerDay>,
 }
 

@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 
 use super::Time;
 
-/// `POST /v1/webhook_endpoints`, as the first release sends it; [`NewWebhookEndpoint`] has all fields.
+/// `POST /v1/webhook_endpoints` with the basic fields; [`NewWebhookEndpoint`] has all fields.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CreateWebhookEndpoint {

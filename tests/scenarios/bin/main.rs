@@ -381,7 +381,7 @@ enum Scenario {
         /// Each unit is a product of its own, and entrants choose up to three.
         #[arg(long, requires = "waiting_room")]
         pieces: bool,
-        /// As --pieces, but entrants pick five and want all. Since version 0.5.0.
+        /// As --pieces, but entrants pick five and want all.
         #[arg(long, requires = "waiting_room", conflicts_with = "pieces")]
         picks: bool,
         /// Runs the opening without a waiting room first, and compares the times.

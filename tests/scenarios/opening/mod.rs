@@ -64,7 +64,7 @@ pub enum Sale {
     Room,
     /// A waiting room for one-off pieces, with choices.
     Pieces,
-    /// The same, but each entrant picks five pieces, and wants all of them. Since version 0.5.0.
+    /// The same, but each entrant picks five pieces, and wants all of them.
     Picks,
     /// One-off pieces without a room. Nobody clicks, since only [`memory`] uses it.
     Grid,

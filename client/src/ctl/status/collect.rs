@@ -16,9 +16,8 @@ use crate::{Answer, Attempt, Client, Endpoint, Error, Policy};
 
 /// After this time the nodes know that one of them has died: they ask each other every second.
 const NOTICE_TIME: Duration = Duration::from_secs(2);
-/// The checks of `/readyz` that an unfit node fails. They are newer than the verdict of the last poll. A leader of 0.7.0
-/// also calls a node healthy that is still recovering, so a rolling upgrade that trusted it would stop the next node too
-/// early. A node that is drained, or fetches pictures, is fit.
+/// The checks of `/readyz` that an unfit node fails. They are newer than the verdict of the last poll, so a rolling
+/// upgrade does not stop the next node too early. A node that is drained, or fetches pictures, is fit.
 const UNFIT_CHECKS: [&str; 7] = ["recovered", "member", "stalls", "progress", "applied_lag", "hash", "not_cut_off"];
 
 /// The combined view of the cluster.

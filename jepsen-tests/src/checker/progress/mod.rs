@@ -200,7 +200,7 @@ mod tests {
         assert_eq!(broken(Node::Unready, Promise::SalesElsewhere), [""; 0]);
     }
 
-    /// Release 0.7.0 behaves like this: the node forwards purchases and stays ready, and the rest of a checkout fails once
+    /// The node forwards purchases and stays ready, and the rest of a checkout fails once
     /// its write buffers are full.
     #[test]
     fn a_checkout_that_fails_only_some_time_after_a_disk_hangs_is_reported() {

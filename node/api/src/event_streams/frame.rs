@@ -21,7 +21,7 @@ pub const BYE: Bytes = Bytes::from_static(b"event: bye\ndata: {}\n\n");
 /// reconnects before the first event.
 ///
 /// For `standard` readers the frame has data, because they ignore a block without any, including its id and retry time.
-/// Other readers get no data, because programs written for the first release would mistake it for an event.
+/// Other readers get no data, because a simple parser would mistake it for an event.
 pub fn begin(position: Position, standard: bool) -> Bytes {
     let id = event_schema::id(position);
     if standard {

@@ -8,7 +8,7 @@ use livedrop_proto::input::is_displayable;
 /// The width of the pictures at `picture_url` and `cover_url`, in pixels.
 pub const MAIN_WIDTH: u32 = 960;
 
-/// The path of the uploaded picture, or else the link. Earlier versions accepted links that browsers would block.
+/// The path of the uploaded picture, or else the link. A stored link may be one that browsers would block.
 pub fn choose(upload_id: Option<impl Display>, link: Option<&str>, width: u32) -> Option<String> {
     match upload_id {
         Some(id) => Some(format!("/pictures/{id}/{width}")),

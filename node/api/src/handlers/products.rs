@@ -340,7 +340,7 @@ async fn current_version(state: &AppState, headers: &HeaderMap, id: ProductId) -
 
 /// The canonical form of an image URL. Otherwise an error is recorded.
 fn validate_image_url(validator: &mut Validator, typed: &str) -> String {
-    // The first release took addresses without TLS. Pages leave such pictures out, and programs may still send them.
+    // Programs may send URLs without TLS. Pages leave such pictures out.
     let is_older =
         typed.starts_with("http://") && !typed.contains(|letter: char| letter.is_whitespace() || letter.is_control());
     match input::parse_image_url(typed) {

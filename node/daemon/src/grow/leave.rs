@@ -192,7 +192,7 @@ fn need(survey: &Survey, has_noted_removal: bool) -> Need {
         return Need::RunningVoter;
     }
 
-    // A recovery counts before the note, which release 0.5.0 also wrote on a learner that was left behind. It also counts
+    // A recovery counts before the note, which may also be stored on a learner that was left behind. It also counts
     // before other copies, since those were left behind too.
     for other in survey.others.values() {
         if let OtherNode::SaysEvicted { kept } = *other {

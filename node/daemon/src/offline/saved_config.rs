@@ -85,7 +85,7 @@ pub fn export(args: &ExportArgs, to: &mut impl Write) -> anyhow::Result<()> {
 }
 
 impl SavedConfig {
-    /// The configuration beside a backup. Backups of 0.4.0 and earlier have none.
+    /// The configuration beside a backup. An old backup may have none.
     pub fn beside(backup: &Path) -> anyhow::Result<Option<Self>> {
         let path = backup.with_added_extension("config");
         let Some(text) = text_file::read_if_exists(&path)? else { return Ok(None) };

@@ -197,7 +197,7 @@ fn in_language_of<R>(
     let language = language_of(account);
     let written = language.within(write)?;
     Ok(written.map(|(recipient, content)| {
-        // Rows have what sellers typed, and earlier versions stored that with line breaks.
+        // Rows have what sellers typed, and stored text may have line breaks.
         let rows = content.rows.iter().map(|(label, value)| (single_line(label), single_line(value))).collect();
         (recipient, MailContent { language, rows, ..content })
     }))

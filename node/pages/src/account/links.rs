@@ -72,7 +72,7 @@ pub struct ConfirmForm {
 pub struct ConfirmParams {
     /// The order whose receipt had the link.
     order: Option<String>,
-    /// The token that shows that order. Receipts of earlier releases have none.
+    /// The token that shows that order. A link in an old receipt may have none.
     view: Option<String>,
     /// The creator whom a guest has asked to follow.
     creator: Option<String>,

@@ -67,7 +67,7 @@ impl<'a> ProductImage<'a> {
         })
     }
 
-    /// The URL of a picture from elsewhere. Earlier versions accepted some that browsers would block.
+    /// The URL of a picture from elsewhere. A stored one may be one that browsers would block.
     fn elsewhere(&self) -> Option<&'a str> {
         self.image_url.filter(|url| is_displayable(url))
     }

@@ -33,8 +33,8 @@ pub(super) fn metadata(order_id: OrderId, goods: &Goods) -> Vec<(&'static str, S
     order.into_iter().chain(ITEM_KEYS.iter().map(|(_, field)| *field).zip(item_values(&goods.lines))).collect()
 }
 
-/// What sets the idempotency key of a payment with these goods apart. Version 0.4 listed lines in nine values at most, and
-/// sent other parameters for a longer cart.
+/// What sets the idempotency key of a payment with these goods apart. Stripe may know the shorter key with other
+/// parameters if the lines take more than nine values.
 pub(super) fn key_suffix(goods: &Goods) -> &'static str {
     if item_values(&goods.lines).len() <= 9 { "goods" } else { "all_goods" }
 }

@@ -76,7 +76,7 @@ fn check_intent(seen: PaymentIntent, id: Option<&str>, charge: Option<&Charge>) 
         return Err(GatewayError::Unknown(format!("the response is about {what}")));
     }
     let state = match intent_state(&seen, charge)? {
-        // An older version created it with another amount. It is cancelled, never confirmed.
+        // It was created in another unit, so its amount is wrong. It is cancelled, never confirmed.
         IntentState::NotConfirmed | IntentState::ActionRequired { .. }
             if charge.is_some_and(|charge| scale(&seen, charge.amount) != Scale::of(charge.amount.currency)) =>
         {
@@ -161,7 +161,7 @@ pub(super) fn to_changed_intents(events: Vec<types::Event>) -> Vec<ChangedIntent
     changed.into_values().collect()
 }
 
-/// The unit of a payment's amount. Older versions used ISO 4217 units for every currency, and such payments are
+/// The unit of a payment's amount. An old payment may be in ISO 4217 units where Stripe has others, and is
 /// refunded in the same unit.
 pub(super) fn scale(seen: &PaymentIntent, charged: Money) -> Scale {
     let scale = Scale::of(charged.currency);

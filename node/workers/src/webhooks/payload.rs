@@ -165,7 +165,7 @@ fn discord_news(event: &Event, drop: &Drop, name: &str) -> Option<String> {
     Some(news)
 }
 
-/// Escapes what Discord would read as formatting, a link or a mention. Earlier versions stored names with line
+/// Escapes what Discord would read as formatting, a link or a mention. A stored name may have line
 /// breaks, after which a heading or a quote could begin.
 fn escape_markdown(name: &str) -> String {
     let mut escaped = String::with_capacity(name.len());

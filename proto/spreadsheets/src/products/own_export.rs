@@ -84,7 +84,7 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
     {
         whole(text)?;
     }
-    // Earlier versions stored, and export, names with line breaks.
+    // A stored name, and so an exported one, may have line breaks.
     let name = if name.contains(is_control) { single_line(&name) } else { name };
     // Only a sale by link makes a product unlisted, and until then a draft is as private.
     let (has_status, draft, pictures) = (draft.is_some(), draft.unwrap_or_default() || unlisted, Vec::new());

@@ -347,8 +347,7 @@ pub struct Drop {
     pub cover_url: Option<String>,
     /// `pic_…`, if `cover_url` is an uploaded picture, for its other sizes.
     pub cover_picture_id: Option<String>,
-    /// The picture to show: `cover_url`, or else the `picture_url` of its product. Absent without a picture. Nodes before
-    /// 0.8.0 leave it out.
+    /// The picture to show: `cover_url`, or else the `picture_url` of its product. Absent without a picture.
     pub picture_url: Option<String>,
     /// `false` if the creator has chosen not to announce it to followers; otherwise absent.
     pub announce: Option<bool>,
@@ -492,8 +491,7 @@ pub struct Drop {
     /// The seller's own checkout, where its orders are paid. Absent if they are paid in the shop.
     pub checkout_url: Option<String>,
     /// Whether the shop was restored from a backup or an old copy of its data, which has paused it: units may have been
-    /// sold since. Absent once the drop is resumed; after an old copy or before state version 7, also once it is
-    /// changed.
+    /// sold since. Absent once the drop is resumed; after an old copy, also once it is changed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub paused_by_restore: bool,

@@ -23,7 +23,7 @@ use crate::rest::{Money, Time, Wide};
 pub struct Order {
     /// `ord_…`
     pub id: String,
-    /// What the buyer sees and quotes instead of the id. Servers before 0.8.0 send none.
+    /// What the buyer sees and quotes instead of the id.
     #[schema(example = "K7M2-9QXD")]
     pub reference: Option<String>,
     /// `drp_…`
@@ -39,8 +39,7 @@ pub struct Order {
     pub quantity: u32,
     /// The unit price.
     pub unit_price: Money,
-    /// One for each item, in the order in which they were added. Several only in a drop with a `cart`. Servers before
-    /// 0.4.0 send none.
+    /// One for each item, in the order in which they were added. Several only in a drop with a `cart`.
     #[serde(default)]
     #[builder(default)]
     pub lines: Vec<OrderLine>,
@@ -49,7 +48,7 @@ pub struct Order {
     /// Present if the drop adds tax at a rate above 0, once the address is known or none is needed.
     pub added_tax: Option<AddedTax>,
     /// The parts of `amount`, with each tax rate. It can be absent before the address or the pickup is set, in a drop without
-    /// shipping and tax, and for orders from before 0.6.0. `GET /v1/orders/{id}/bill` has it for every order.
+    /// shipping and tax, and for old orders that stored none. `GET /v1/orders/{id}/bill` has it for every order.
     pub bill: Option<Box<Bill>>,
     /// Its discount code. An order with one always has `bill`, whose `discount` has the amount, or why it takes nothing off.
     pub discount_code: Option<String>,

@@ -259,11 +259,11 @@ pub struct Product {
     /// Only in `GET /v1/me/products` with `units=true`, and not until a shop that was upgraded has counted its units.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shelf: Option<crate::rest::shelf::Shelf>,
-    /// The path of the list of its drops, newest first, whose `items` have the stock. Nodes before 0.7.0 leave it out.
+    /// The path of the list of its drops, newest first, whose `items` have the stock.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub drops_path: Option<String>,
     /// The picture to show: the path in the shop of the first of `pictures`, or else `image_url`. Absent without a
-    /// picture. Nodes before 0.8.0 leave it out.
+    /// picture.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub picture_url: Option<String>,
 }

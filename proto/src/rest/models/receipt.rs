@@ -61,14 +61,13 @@ pub struct Receipt {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub added_tax: Option<AddedTax>,
     /// All lines, with their names. Less their `discount`, and with `postage` and `added_tax`, they add up to `amount`.
-    /// Servers before 0.4.0 send none.
     #[serde(default)]
     #[builder(default)]
     pub lines: Vec<OrderLine>,
     /// The title of its drop, if that has one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub drop_title: Option<String>,
-    /// Runs without gaps for each seller. Absent for free orders and for those from before 0.6.0, which go by `order_id`.
+    /// Runs without gaps for each seller. Absent for free orders and for old, unnumbered ones, which go by `order_id`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "R-12")]
     pub number: Option<String>,
@@ -79,13 +78,13 @@ pub struct Receipt {
     /// Absent for free orders.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub payment_method: Option<PaymentMethod>,
-    /// As it was paid, with each rate. It never changes. Servers before 0.6.0 send none.
+    /// As it was paid, with each rate. It never changes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bill: Option<Bill>,
     /// The lines of `bill`, if the seller has corrected the order since. `lines` are as `swaps` have left them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub paid_lines: Option<Vec<OrderLine>>,
-    /// Oldest first. Refunds from before 0.6.0 and lost disputes have none.
+    /// Oldest first. Old, unnumbered refunds and lost disputes have none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub credit_notes: Vec<CreditNote>,

@@ -142,58 +142,40 @@ pub enum Command {
     Cdn(#[n(0)] cdn::Command),
     #[n(13)]
     Shipping(#[n(0)] shipping::Command),
-    /// Since state version 3.
     #[n(14)]
     Messaging(#[n(0)] messaging::Command),
-    /// Since state version 3.
     #[n(15)]
     Pictures(#[n(0)] pictures::Command),
-    /// Since state version 3.
     #[n(16)]
     Profiles(#[n(0)] profiles::Command),
-    /// Since state version 3.
     #[n(19)]
     Draws(#[n(0)] draws::Command),
-    /// Since state version 4.
     #[n(27)]
     Connect(#[n(0)] connect::Command),
-    /// Since state version 4.
     #[n(24)]
     SellerDetails(#[n(0)] seller_details::Command),
-    /// Since state version 4.
     #[n(25)]
     Sellers(#[n(0)] sellers::Command),
-    /// Since state version 4.
     #[n(29)]
     Reports(#[n(0)] reports::Command),
-    /// Since state version 4.
     #[n(30)]
     Withdrawals(#[n(0)] withdrawals::Command),
-    /// Since state version 4.
     #[n(28)]
     Earnings(#[n(0)] earnings::Command),
-    /// Since state version 4.
     #[n(44)]
     Handles(#[n(0)] handles::Command),
-    /// Since state version 4.
     #[n(48)]
     DropDefaults(#[n(0)] drop_defaults::Command),
-    /// Since state version 7.
     #[n(70)]
     Shelf(#[n(0)] shelf::Command),
-    /// Since state version 4.
     #[n(51)]
     Backups(#[n(0)] backups::Command),
-    /// Since state version 5.
     #[n(60)]
     Https(#[n(0)] https::Command),
-    /// Since state version 6.
     #[n(72)]
     CreatorMessages(#[n(0)] creator_messages::Command),
-    /// Since state version 7.
     #[n(74)]
     Journal(#[n(0)] journal::Command),
-    /// Since state version 9.
     #[n(80)]
     Discounts(#[n(0)] discounts::Command),
 }
@@ -237,45 +219,32 @@ pub enum Reply {
     Profiles(#[n(0)] profiles::Reply),
     #[n(19)]
     Draws(#[n(0)] draws::Reply),
-    /// Since state version 4.
     #[n(27)]
     Connect(#[n(0)] connect::Reply),
     #[n(24)]
     SellerDetails(#[n(0)] seller_details::Reply),
-    /// Since state version 4.
     #[n(25)]
     Sellers(#[n(0)] sellers::Reply),
-    /// Since state version 4.
     #[n(29)]
     Reports(#[n(0)] reports::Reply),
-    /// Since state version 4.
     #[n(30)]
     Withdrawals(#[n(0)] withdrawals::Reply),
-    /// Since state version 4.
     #[n(28)]
     Earnings(#[n(0)] earnings::Reply),
-    /// Since state version 4.
     #[n(44)]
     Handles(#[n(0)] handles::Reply),
-    /// Since state version 4.
     #[n(48)]
     DropDefaults(#[n(0)] drop_defaults::Reply),
-    /// Since state version 7.
     #[n(70)]
     Shelf(#[n(0)] shelf::Reply),
-    /// Since state version 4.
     #[n(51)]
     Backups(#[n(0)] backups::Reply),
-    /// Since state version 5.
     #[n(60)]
     Https(#[n(0)] https::Reply),
-    /// Since state version 6.
     #[n(72)]
     CreatorMessages(#[n(0)] creator_messages::Reply),
-    /// Since state version 7.
     #[n(74)]
     Journal(#[n(0)] journal::Reply),
-    /// Since state version 9.
     #[n(80)]
     Discounts(#[n(0)] discounts::Reply),
 }
@@ -320,42 +289,30 @@ pub enum Rejection {
     Profiles(#[n(0)] profiles::Rejection),
     #[n(19)]
     Draws(#[n(0)] draws::Rejection),
-    /// Since state version 4.
     #[n(27)]
     Connect(#[n(0)] connect::Rejection),
     #[n(24)]
     SellerDetails(#[n(0)] seller_details::Rejection),
-    /// Since state version 4.
     #[n(25)]
     Sellers(#[n(0)] sellers::Rejection),
-    /// Since state version 4.
     #[n(29)]
     Reports(#[n(0)] reports::Rejection),
-    /// Since state version 4.
     #[n(30)]
     Withdrawals(#[n(0)] withdrawals::Rejection),
-    /// Since state version 4.
     #[n(28)]
     Earnings(#[n(0)] earnings::Rejection),
-    /// Since state version 4.
     #[n(44)]
     Handles(#[n(0)] handles::Rejection),
-    /// Since state version 4.
     #[n(48)]
     DropDefaults(#[n(0)] drop_defaults::Rejection),
-    /// Since state version 7.
     #[n(70)]
     Shelf(#[n(0)] shelf::Rejection),
-    /// Since state version 4.
     #[n(51)]
     Backups(#[n(0)] backups::Rejection),
-    /// Since state version 5.
     #[n(60)]
     Https(#[n(0)] https::Rejection),
-    /// Since state version 6.
     #[n(72)]
     CreatorMessages(#[n(0)] creator_messages::Rejection),
-    /// Since state version 9.
     #[n(80)]
     Discounts(#[n(0)] discounts::Rejection),
 }
@@ -406,10 +363,8 @@ pub enum Event {
     Waitlist(#[n(0)] waitlist::Event),
     #[n(12)]
     Draws(#[n(0)] draws::Event),
-    /// Since state version 4.
     #[n(25)]
     Sellers(#[n(0)] sellers::Event),
-    /// Since state version 4.
     #[n(50)]
     Notifications(#[n(0)] notifications::Event),
 }

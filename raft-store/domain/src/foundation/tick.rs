@@ -22,15 +22,14 @@ pub struct Tick {
     /// Whether to backfill rows that older versions did not write.
     #[n(4)]
     pub backfill: Option<bool>,
-    /// Without it, deletions go by the time of the entry. Since state version 5.
+    /// Without it, deletions go by the time of the entry.
     #[n(5)]
     pub clock: Option<LeaderClock>,
     /// Whether to act on a [confirmed time](crate::operating::members::ConfirmTime), and do nothing else. The leader sets it once it
-    /// has stopped stamping entries with the time that the state has reached. Since state version 5.
+    /// has stopped stamping entries with the time that the state has reached.
     #[n(6)]
     pub follows_confirmation: Option<bool>,
-    /// Present while the leader has not stored the time zones of all drops, for which the journal's backfill waits. Since
-    /// state version 7.
+    /// Present while the leader has not stored the time zones of all drops, for which the journal's backfill waits.
     #[n(7)]
     pub lacks_zones: Option<bool>,
 }

@@ -1,4 +1,4 @@
-//! Why a buyer's place, hold or pickup has ended or moved without their doing. Since state version 6.
+//! Why a buyer's place, hold or pickup has ended or moved without their doing.
 //!
 //! Drops, orders and waitlists each know some of the reasons, and all tell buyers through this file.
 
@@ -49,8 +49,7 @@ pub enum Reason {
     /// The pickup time of a paid order begins within a day.
     #[n(11)]
     PickupSoon,
-    /// The buyer's picks have gone behind all others, because of the unpaid holds of their source. Since state version 7,
-    /// like the next ones.
+    /// The buyer's picks have gone behind all others, because of the unpaid holds of their source.
     #[n(12)]
     MovedBack,
     /// Held units have gone back unpaid, which has ended the buyer's wait for more of that item.

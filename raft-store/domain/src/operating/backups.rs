@@ -1,4 +1,4 @@
-//! The results of scheduled backups, as their job reports them. Since state version 4.
+//! The results of scheduled backups, as their job reports them.
 //!
 //! They are in the state so that every node knows them, also after a restart and if it has joined later.
 

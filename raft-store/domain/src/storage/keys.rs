@@ -30,7 +30,7 @@ pub const REVOKED_TOKENS_EXPIRY: u8 = 0x15;
 /// The accounts that were disabled lately, and when their last tokens expire: one row.
 pub const RECENTLY_DISABLED: u8 = 0x16;
 
-/// `account` → the bytes that count against its quota. Since state version 10.
+/// `account` → the bytes that count against its quota.
 pub const STORED_BYTES: u8 = 0x17;
 
 /// `creator, bucket, follower`: sorted, since long lists are paged.
@@ -107,7 +107,7 @@ pub const DROP_MINUTE: u8 = 0x37;
 /// `product, drop`.
 pub const DROP_BY_PRODUCT: u8 = 0x38;
 /// `scope, stage, drop` that the public may find, and `scope, 0, start, drop` while it is upcoming. A scope is the shop,
-/// a creator or a product. Since state version 10, like the next two.
+/// a creator or a product.
 pub const LISTED_DROP: [u8; 2] = [0x3b, 0];
 /// How far the drops from before state version 10 have these rows: one row.
 pub const LISTED_DROP_BACKFILL: [u8; 2] = [0x3b, 1];
@@ -176,7 +176,7 @@ pub const CAPABILITIES: u8 = 0x62;
 pub const PAYMENT_WATCHED: u8 = 0x63;
 /// `order` → nothing, only while such a redirect is being refunded.
 pub const LATE_REFUND_OPEN: u8 = 0x64;
-/// `creator, kind, …`: a seller's discount codes, their indexes and their customers. Since state version 9.
+/// `creator, kind, …`: a seller's discount codes, their indexes and their customers.
 pub const DISCOUNT_CODE: u8 = 0x66;
 
 /// `creator, endpoint`.
@@ -236,7 +236,7 @@ pub const MESSAGING_KEYS: u8 = 0x84;
 pub const MAIL_REQUESTS: u8 = 0x85;
 /// `account` → how it is reached.
 pub const CHANNELS: u8 = 0x86;
-/// `mail` that has failed → its account. Since state version 10, like the next one.
+/// `mail` that has failed → its account.
 pub const FAILED_MAIL: [u8; 2] = [0x87, 0];
 /// The progress of that index's backfill.
 pub const FAILED_MAIL_BACKFILL: [u8; 2] = [0x87, 1];
@@ -251,7 +251,7 @@ pub const NO_INVITATIONS: u8 = 0x8b;
 /// `creator` → how many people were invited, and what they answered.
 pub const INVITATION_COUNTS: u8 = 0x8c;
 
-/// `message` of a creator. Since state version 6, like the next four.
+/// `message` of a creator.
 pub const MESSAGE: u8 = 0x8d;
 /// `message` → its subject and text.
 pub const MESSAGE_CONTENT: u8 = 0x8e;
@@ -297,7 +297,7 @@ pub const SANDBOX_ACCOUNT: u8 = 0xac;
 
 /// `creator` → its seller details.
 pub const SELLER_DETAILS: u8 = 0xbc;
-/// `creator` → the version of its own terms, and `creator, version` → those terms. Since state version 8.
+/// `creator` → the version of its own terms, and `creator, version` → those terms.
 pub const OWN_TERMS: u8 = 0xad;
 
 /// `creator, day (4 bytes), sequence` → a row of the journal.
@@ -332,21 +332,21 @@ pub const UNPAID_DROPS: u8 = 0xc6;
 
 /// `account` → its unpaid holds and declined payments.
 pub const CONDUCT: u8 = 0xc8;
-/// `time, drop, order` → the paid units that count against a network until then. Since state version 9, like the next two.
+/// `time, drop, order` → the paid units that count against a network until then.
 pub const PAID_SHARE: u8 = 0xc7;
 /// `drop, card` that has paid an order which counted against a network.
 pub const SEEN_CARD: u8 = 0xcd;
 /// `guest, drop` in which the guest waits, and had no confirmed address when it joined.
 pub const GUEST_PLACE: u8 = 0xce;
-/// `time, drop, account` → whether the review of picks is for all later accounts instead. Since state version 6.
+/// `time, drop, account` → whether the review of picks is for all later accounts instead.
 pub const PICKS_REVIEW: u8 = 0xc9;
-/// `drop` → the number of waiting picks that are not their buyer's first. Since state version 6.
+/// `drop` → the number of waiting picks that are not their buyer's first.
 pub const FURTHER_PLACES: u8 = 0xca;
-/// `drop, reason (1 byte), number` → how far its waiters or buyers have been told of a change. Since state version 6.
+/// `drop, reason (1 byte), number` → how far its waiters or buyers have been told of a change.
 pub const ANNOUNCEMENT: u8 = 0xcb;
-/// `drop, account` → the picks whose loss the waiter was told of. Since state version 6.
+/// `drop, account` → the picks whose loss the waiter was told of.
 pub const KNOWN_LOSS: u8 = 0xcc;
-/// `drop, item (2 bytes)` → its offers that have ended unpaid since its last sale. Since state version 7.
+/// `drop, item (2 bytes)` → its offers that have ended unpaid since its last sale.
 pub const UNPAID_OFFERS: u8 = 0xcf;
 
 /// `kind (1 byte), id` of a drop, a product or a creator → its takedown.
@@ -395,7 +395,7 @@ pub const PAYOUT_SUMMARY: u8 = 0xb1;
 pub const PAYMENT_HISTORY: u8 = 0xb2;
 /// `time` → the mode in which the shop has used Stripe since then.
 pub const STRIPE_MODE: u8 = 0xb3;
-/// `order`, while it has a refund that must be paid in another way. Since state version 5.
+/// `order`, while it has a refund that must be paid in another way.
 pub const REFUND_UNDELIVERABLE: u8 = 0xbb;
 
 /// `creator, day (8 bytes)` → how its followers changed on that day.
@@ -429,15 +429,15 @@ pub const SLUG_BACKFILL: [u8; 2] = [0xdf, 1];
 /// `creator, drop` → its current slug.
 pub const SLUG_OF_DROP: [u8; 2] = [0xdf, 2];
 
-/// `drop` whose followers were told that it is sold out. Since state version 9.
+/// `drop` whose followers were told that it is sold out.
 pub const SELL_OUT_TOLD: [u8; 2] = [0xdf, 3];
 
 /// `time, account` of a guest that is closed then, unless it is confirmed or has bought something.
 pub const GUEST_EXPIRY: u8 = 0xd0;
 
-/// `drop, start of a slot, order` that is held or paid and is picked up then. Since state version 6.
+/// `drop, start of a slot, order` that is held or paid and is picked up then.
 pub const PICKUP_BOOKING: u8 = 0xd6;
-/// `time, order` whose buyer is reminded of the pickup then. Since state version 6.
+/// `time, order` whose buyer is reminded of the pickup then.
 pub const PICKUP_REMINDER: u8 = 0xd7;
 
 /// `order`, with its last 5 bytes first → where the paid order is listed, and what it adds to the sums.
@@ -453,19 +453,19 @@ pub const SALE_COUNTS: u8 = 0xe3;
 pub const SALE_DAY: u8 = 0xe4;
 /// How far the orders from before state version 4 have these rows: one row.
 pub const SALE_BACKFILL: u8 = 0xe5;
-/// `drop, sku` → the units and the amount that were sold and not refunded. Since state version 6.
+/// `drop, sku` → the units and the amount that were sold and not refunded.
 pub const SALE_ITEM: u8 = 0xd8;
 /// How far the orders from before state version 6 are in these rows, and in the next two: one row.
 pub const SALE_ITEM_BACKFILL: u8 = 0xd9;
-/// `creator, buyer` → the number and the sums of the buyer's paid orders. Since state version 6.
+/// `creator, buyer` → the number and the sums of the buyer's paid orders.
 pub const CUSTOMER: u8 = 0xd4;
-/// `creator, first order, buyer`. Since state version 6.
+/// `creator, first order, buyer`.
 pub const CUSTOMER_BY_FIRST_ORDER: u8 = 0xd5;
 /// `account` whose older orders are being marked as changed → the progress.
 pub const CHANGED_BUYER: u8 = 0xe6;
-/// `drop` whose older orders are being marked as changed → the progress. Since state version 6.
+/// `drop` whose older orders are being marked as changed → the progress.
 pub const RENAMED_DROP: u8 = 0xdb;
-/// `unlisted drop` → the units that it has taken from open drops. Since state version 9.
+/// `unlisted drop` → the units that it has taken from open drops.
 pub const SHELF_LOANS: u8 = 0xda;
 /// `order` → the corrections of its shipments and its address.
 pub const SHIPPING_CORRECTIONS: u8 = 0xe7;
@@ -476,7 +476,7 @@ pub const MAIL_USAGE: u8 = 0xf0;
 pub const INVITATION_DELIVERY: u8 = 0xf1;
 /// `keyed hash of an email address` → the creator whose invitation it got last.
 pub const LAST_INVITER: u8 = 0xf2;
-/// `account` → whose news it has unsubscribed from. Since state version 7, like the next two.
+/// `account` → whose news it has unsubscribed from.
 pub const SUBSCRIPTIONS: u8 = 0xf3;
 /// `account` → the last message of a creator that it got by email.
 pub const LAST_MESSAGE: u8 = 0xf4;
@@ -485,9 +485,9 @@ pub const MESSAGE_COMPLAINTS: u8 = 0xf5;
 
 /// The results of scheduled backups: one row.
 pub const BACKUP_STATUS: u8 = 0xf8;
-/// The log index that a backup must reach to have all sales: one row. Since state version 7.
+/// The log index that a backup must reach to have all sales: one row.
 pub const LAST_SALE: [u8; 2] = [BACKUP_STATUS, 1];
-/// The times of the sales that no recorded backup has: one row, if there are any. Since state version 8.
+/// The times of the sales that no recorded backup has: one row, if there are any.
 pub const UNSAVED_SALES: [u8; 2] = [BACKUP_STATUS, 2];
 /// The certificate of the public ports, and the order of the next one: one row.
 pub const HTTPS: u8 = 0xfa;

@@ -484,7 +484,7 @@ pub(crate) struct StateVersion {
     #[n(0)]
     pub version: u32,
     /// Whether a takedown has a fence (`drops/takedown.rs`). It is here because every entry reads this row anyway, so
-    /// purchases need no other. Absent for `false`. Since state version 4.
+    /// purchases need no other. Absent for `false`.
     #[n(1)]
     pub fences: Option<bool>,
 }

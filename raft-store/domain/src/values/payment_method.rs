@@ -1,4 +1,4 @@
-//! The ways to pay: those of Stripe's methods that confirm while the buyer waits. Since state version 7.
+//! The ways to pay: those of Stripe's methods that confirm while the buyer waits.
 //!
 //! The state machine reads this table, so a change of a released row needs a new state version.
 //! `docs/reference/tests.md` lists the source of each figure.

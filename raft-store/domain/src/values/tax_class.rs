@@ -5,7 +5,7 @@ use minicbor::decode::{self, Decoder};
 use minicbor::encode::{self, Encoder};
 use minicbor::{Decode, Encode};
 
-/// Which of a place's rates applies to an item. Since state version 7.
+/// Which of a place's rates applies to an item.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TaxClass {
     #[default]

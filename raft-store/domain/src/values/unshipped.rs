@@ -7,7 +7,7 @@ use minicbor::{Decode, Decoder, Encode, Encoder, decode, encode};
 pub enum Unshipped {
     /// It is picked up if its drop offers that.
     PickedUp,
-    /// It is never handed over. Since state version 8.
+    /// It is never handed over.
     Download,
 }
 

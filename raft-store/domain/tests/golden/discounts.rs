@@ -1,4 +1,4 @@
-//! Discount codes. Since state version 9.
+//! Discount codes.
 
 use livedrop_domain::books::payments::Outcome;
 use livedrop_domain::checking::sample_shop;

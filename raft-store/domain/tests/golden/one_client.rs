@@ -1,4 +1,4 @@
-//! The rows and commands that keep one client to one share, and move what a guest has. Since state version 9.
+//! The rows and commands that keep one client to one share, and move what a guest has.
 
 use livedrop_domain::books::payments::Outcome;
 use livedrop_domain::checking::sample_shop;

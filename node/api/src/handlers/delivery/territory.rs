@@ -35,7 +35,7 @@ pub async fn locate(
     let (is_served, charged, stored) = found.ok_or_else(|| Problem::not_found("order"))?;
     match charged {
         Some(charged) if charged != country => {
-            // Earlier versions charged such an address as the mainland's. It can still be corrected.
+            // A stored order may have such an address, charged as the mainland's. It can still be corrected.
             let before = decrypt(state, order_id, stored).await?;
             if before.is_some_and(|before| territory(&before.country, &before.postal_code) == Some(code)) {
                 return Ok((address, named));

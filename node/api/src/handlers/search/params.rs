@@ -198,7 +198,7 @@ mod tests {
 
     #[test]
     fn cursors_of_older_releases_stay_valid() {
-        // The format of the first release: the `Debug` output of its filters.
+        // Cursors that clients hold depend on this exact text.
         let canonical = "\"poster\" Filters { creator: None, tag: Some(\"art\"), status: None, price_min: Some(5), \
                     price_max: None, in_stock: None } Cheapest";
         let filters = Filters { tag: Some("art".into()), price_min: Some(5), ..Filters::default() };

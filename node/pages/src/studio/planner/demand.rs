@@ -78,7 +78,7 @@ impl PlanForm {
         if self.has(Field::Protection) { self.get(Field::Protection) } else { "open" }
     }
 
-    /// `None` for a combination from the API or from an earlier release.
+    /// `None` for a combination that the planner does not offer, such as one from the API.
     pub fn demand(&self) -> Option<Demand> {
         let has_protection = |demand: Demand| self.lacks_mail || demand.protection() == self.protection();
         Demand::ALL.into_iter().find(|demand| demand.mode() == self.mode() && has_protection(*demand))

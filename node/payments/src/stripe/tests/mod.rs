@@ -329,7 +329,7 @@ async fn the_disputed_amount_is_converted_from_stripes_unit() {
         |amount| Some(Dispute { state: DisputeState::Lost, amount: Some(amount), earlier_won: 0, earlier_not_won: 0 });
     let stub = json_stub([disputes(1_000)]).await;
     assert_eq!(stripe_at(&stub).dispute("pi_1", charge().amount).await.unwrap(), lost(1_000));
-    // Payments of older versions are counted in the shop's unit.
+    // An old payment may be counted in the shop's unit.
     for (currency, charged, counted_there, disputed_there, disputed) in [
         ("ISK", 5_000, 500_000, 100_000, 1_000),
         ("ISK", 5_000, 5_000, 1_000, 1_000),

@@ -1,4 +1,4 @@
-//! The messages of this module: commands, replies and rejections. All since state version 4.
+//! The messages of this module: commands, replies and rejections.
 
 use minicbor::{Decode, Encode};
 

@@ -1,4 +1,4 @@
-//! Stored rows and their limits. All since state version 4.
+//! Stored rows and their limits.
 
 use minicbor::{Decode, Encode};
 

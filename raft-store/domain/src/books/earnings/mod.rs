@@ -1,4 +1,4 @@
-//! What creators have earned, and the payouts that operators have recorded. Since state version 4.
+//! What creators have earned, and the payouts that operators have recorded.
 //!
 //! The journal enters what each order is worth. The `sales` module sums its rows by day and month, and makes [`Books`] of that.
 

@@ -1,5 +1,4 @@
-//! A seller's journal: one row that never changes for each payment, refund, lost dispute and correction. Since state
-//! version 7.
+//! A seller's journal: one row that never changes for each payment, refund, lost dispute and correction.
 //!
 //! No command writes a row itself. After each command, [`enter`] compares the paid orders that it has changed with their
 //! rows, and adds the difference. The `sales` module calls it, and sums the rows into earnings. See

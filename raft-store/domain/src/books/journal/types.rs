@@ -81,7 +81,7 @@ pub enum Kind {
     /// A charge that came after its payment was given up. It is no sale, and is refunded in full.
     #[n(5)]
     LateCharge,
-    /// The bank has given back the money of a lost dispute. Since state version 10.
+    /// The bank has given back the money of a lost dispute.
     #[n(6)]
     DisputeReversal,
 }

@@ -1,4 +1,4 @@
-//! Postage goes back when a later order brings its parcel up to the sum for free shipping. Since state version 7.
+//! Postage goes back when a later order brings its parcel up to the sum for free shipping.
 //!
 //! It is an ordinary refund of shipping, so each order keeps its bill and its receipt, and gets a credit note.
 

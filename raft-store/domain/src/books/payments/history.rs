@@ -1,6 +1,6 @@
 //! What earnings need to know and the row of a payment does not keep: when its money moved, and whether it was real.
 //!
-//! Since state version 4. Earnings are summed by day, so most payments need no row here.
+//! Earnings are summed by day, so most payments need no row here.
 
 use minicbor::{Decode, Encode};
 

@@ -1,4 +1,4 @@
-//! Refunds of units, of the shipping cost or of any amount. Since state version 4.
+//! Refunds of units, of the shipping cost or of any amount.
 
 use super::refund::request_refund;
 use super::{ItemizedRefund, Refundable, Rejection, Reply, table, version_5};

@@ -1,4 +1,4 @@
-//! Shipping that a refund has kept for the other orders of a parcel goes back with their last unit. Since state version 7.
+//! Shipping that a refund has kept for the other orders of a parcel goes back with their last unit.
 
 use super::refund::begin_refund;
 use super::{RefundItems, Refundable, table};

@@ -1,4 +1,4 @@
-//! Redirects that were cancelled, and that a bank may approve nevertheless. Since state version 7.
+//! Redirects that were cancelled, and that a bank may approve nevertheless.
 //!
 //! The bank's page can stay open after the gateway has cancelled the intent. So the order's payment keeps a copy of each
 //! such attempt, which is watched for a while. If it is charged after all, it is refunded in full:

@@ -23,31 +23,22 @@ pub enum Command {
     Refund(#[n(0)] RequestRefund),
     #[n(5)]
     ReportRefund(#[n(0)] ReportRefund),
-    /// Since state version 3.
     #[n(6)]
     ReportDispute(#[n(0)] ReportDispute),
-    /// Since state version 4.
     #[n(7)]
     ReportExternalRefunds(#[n(0)] ReportExternalRefunds),
-    /// Since state version 4.
     #[n(8)]
     ReportGateway(#[n(0)] ReportGateway),
-    /// Since state version 4.
     #[n(9)]
     CancelHold(#[n(0)] CancelHold),
-    /// Since state version 4.
     #[n(10)]
     PayAmount(#[n(0)] PayAmount),
-    /// Since state version 4.
     #[n(11)]
     ItemizedRefund(#[n(0)] ItemizedRefund),
-    /// Since state version 5.
     #[n(12)]
     RecordOutsideRefund(#[n(0)] RecordOutsideRefund),
-    /// Since state version 5.
     #[n(13)]
     PlaceAndPayAmount(#[n(0)] PlaceAndPayAmount),
-    /// Since state version 7, like the next five.
     #[n(14)]
     ReportStall(#[n(0)] ReportStall),
     #[n(15)]
@@ -80,16 +71,16 @@ pub struct PaymentTerms {
     /// How long the units wait for the gateway after the payment was cancelled, in milliseconds.
     #[n(3)]
     pub give_up_ms: u64,
-    /// Whether the units stay held after a decline, so that another method may be tried. Since state version 3.
+    /// Whether the units stay held after a decline, so that another method may be tried.
     #[n(4)]
     pub hold_on_decline: Option<bool>,
-    /// Where a bank sends the buyer after a redirect. Since state version 7.
+    /// Where a bank sends the buyer after a redirect.
     #[n(5)]
     pub return_url: Option<String>,
-    /// The methods that the buyer's payment form had. Since state version 7.
+    /// The methods that the buyer's payment form had.
     #[n(6)]
     pub listed: Option<Methods>,
-    /// Whether that form lets Stripe leave out those that do not fit. Since state version 8, like the next one.
+    /// Whether that form lets Stripe leave out those that do not fit.
     #[n(7)]
     pub filters_list: Option<bool>,
     /// The version of the seller's own terms that the buyer has seen and ticked, or 0 for none.
@@ -269,18 +260,18 @@ pub enum Outcome {
         #[n(0)]
         code: String,
     },
-    /// `Created`, with the digest of the card's fingerprint. Since state version 4.
+    /// `Created`, with the digest of the card's fingerprint.
     #[n(9)]
     CreatedWithCard {
         #[n(0)]
         intent_id: String,
         #[n(1)]
         card: Digest,
-        /// Its digest for the order's discount code, if that is once per customer. Since state version 9.
+        /// Its digest for the order's discount code, if that is once per customer.
         #[n(2)]
         card_for_code: Option<Digest>,
     },
-    /// `Created`, with another method than a card. Since state version 7.
+    /// `Created`, with another method than a card.
     #[n(10)]
     CreatedWithMethod {
         #[n(0)]
@@ -306,7 +297,7 @@ pub struct RequestRefund {
     /// Whether the units are for sale again; requires a full refund, or `units`.
     #[n(4)]
     pub restock: bool,
-    /// Refunds some units and not an amount; all that are left if absent. Since state version 3.
+    /// Refunds some units and not an amount; all that are left if absent.
     #[n(5)]
     pub units: Option<u32>,
 }
@@ -327,10 +318,10 @@ pub struct ItemizedRefund {
     /// What was refundable when the requester saw the sum, in minor units.
     #[n(4)]
     pub expected_refundable: Option<u64>,
-    /// In place of `items.units`. Since state version 5.
+    /// In place of `items.units`.
     #[n(5)]
     pub lines: Option<Vec<LineUnits>>,
-    /// The sum that the requester saw, in minor units. Since state version 6.
+    /// The sum that the requester saw, in minor units.
     #[n(6)]
     pub expected_amount: Option<u64>,
 }
@@ -345,20 +336,19 @@ pub struct RefundItems {
     /// In minor units. Since state version 6 it can be given with units, and then replaces their price.
     #[n(2)]
     pub amount: Option<u64>,
-    /// Whether the units take with them what shipping costs less without them. Since state version 6.
+    /// Whether the units take with them what shipping costs less without them.
     #[n(3)]
     pub shipping_share: Option<bool>,
-    /// A part of the shipping cost with its tax, in minor units, in place of `shipping` and `shipping_share`. Since state
-    /// version 7.
+    /// A part of the shipping cost with its tax, in minor units, in place of `shipping` and `shipping_share`.
     #[n(4)]
     pub shipping_amount: Option<u64>,
-    /// Whether the buyer keeps the units, so that `amount` reduces their price. Since state version 7.
+    /// Whether the buyer keeps the units, so that `amount` reduces their price.
     #[n(5)]
     pub keeps_units: Option<bool>,
-    /// Whether units that were shipped or collected are back, so that they can be restocked too. Since state version 9.
+    /// Whether units that were shipped or collected are back, so that they can be restocked too.
     #[n(6)]
     pub are_returned: Option<bool>,
-    /// Whether the seller has recorded the return of the restocked units on her shelf before. Since state version 10.
+    /// Whether the seller has recorded the return of the restocked units on her shelf before.
     #[n(7)]
     pub came_back: Option<bool>,
 }
@@ -390,7 +380,7 @@ pub enum RefundOutcome {
         #[n(0)]
         code: String,
     },
-    /// Done, in whole or in part by the creator in the dashboard of their own account. Since state version 4.
+    /// Done, in whole or in part by the creator in the dashboard of their own account.
     #[n(2)]
     DoneManually {
         #[n(0)]
@@ -459,8 +449,7 @@ pub struct ReportDispute {
     /// The disputed part of the charge, in minor units; all that was not refunded if absent.
     #[n(3)]
     pub amount: Option<u64>,
-    /// Present if the bank has given back money of lost disputes: what it keeps of them, in minor units. Since state
-    /// version 10.
+    /// Present if the bank has given back money of lost disputes: what it keeps of them, in minor units.
     #[n(4)]
     pub still_lost: Option<u64>,
 }
@@ -519,10 +508,9 @@ pub enum Reply {
     /// With the number of the refund.
     #[n(3)]
     Refunding(#[n(0)] Order, #[n(1)] Box<Payment>, #[n(2)] u32),
-    /// The gateway of the shop, after a node has reported its own. Since state version 4.
+    /// The gateway of the shop, after a node has reported its own.
     #[n(4)]
     Gateway(#[n(0)] GatewayMode),
-    /// Since state version 7.
     #[n(5)]
     Capabilities(#[n(0)] Capabilities),
     #[n(6)]
@@ -596,25 +584,25 @@ pub enum Rejection {
     RestockNeedsAll,
     #[n(7)]
     TooManyRefunds,
-    /// A dispute is open or lost. Since state version 3.
+    /// A dispute is open or lost.
     #[n(8)]
     Disputed,
-    /// The buyer has not given an address yet. Since state version 3.
+    /// The buyer has not given an address yet.
     #[n(9)]
     AddressRequired,
-    /// Zero units, more than are left, or a part of units that cost nothing. Since state version 3.
+    /// Zero units, more than are left, or a part of units that cost nothing.
     #[n(10)]
     BadUnits {
         #[n(0)]
         left: u32,
     },
-    /// The node uses the sandbox, and the shop uses Stripe. Since state version 4.
+    /// The node uses the sandbox, and the shop uses Stripe.
     #[n(11)]
     WrongGateway,
-    /// The order costs another amount than the buyer expects. Since state version 4.
+    /// The order costs another amount than the buyer expects.
     #[n(12)]
     AmountChanged,
-    /// The order has no shipping cost, or it was refunded. Since state version 4, like the next two.
+    /// The order has no shipping cost, or it was refunded.
     #[n(13)]
     NoShippingLeft,
     /// Another refund was requested since the sum was computed.
@@ -623,10 +611,10 @@ pub enum Rejection {
     /// Units that were shipped or collected are not restocked.
     #[n(15)]
     RestockShipped,
-    /// The order is picked up, and has no slot, or one that is over or was removed. Since state version 5.
+    /// The order is picked up, and has no slot, or one that is over or was removed.
     #[n(16)]
     SlotRequired,
-    /// Some units of an order with several lines, without saying which. Since state version 5, like the next two.
+    /// Some units of an order with several lines, without saying which.
     #[n(17)]
     LinesRequired,
     #[n(18)]
@@ -634,7 +622,7 @@ pub enum Rejection {
     /// Only units that cost nothing, while the buyer keeps others. Until state version 5.
     #[n(19)]
     FreeUnits,
-    /// The seller's own terms need a tick, or have changed since the buyer saw them. Since state version 8.
+    /// The seller's own terms need a tick, or have changed since the buyer saw them.
     #[n(20)]
     TermsNotAccepted,
     /// The drop is paid in the seller's own checkout.
@@ -667,13 +655,13 @@ pub enum Event {
         #[n(0)]
         order_id: OrderId,
     },
-    /// A creator's account cannot take payments any more, or lacks the funds for a refund. Since state version 4.
+    /// A creator's account cannot take payments any more, or lacks the funds for a refund.
     #[n(1)]
     AccountProblem {
         #[n(0)]
         creator_id: AccountId,
     },
-    /// A refund has to be paid in another way. Since state version 5.
+    /// A refund has to be paid in another way.
     #[n(2)]
     RefundUndeliverable {
         #[n(0)]
@@ -681,7 +669,7 @@ pub enum Event {
         #[n(1)]
         creator_id: AccountId,
     },
-    /// A dispute was opened, won or lost. Since state version 5.
+    /// A dispute was opened, won or lost.
     #[n(3)]
     DisputeChanged {
         #[n(0)]
@@ -689,13 +677,13 @@ pub enum Event {
         #[n(1)]
         creator_id: AccountId,
     },
-    /// An operator has recorded a transfer to a creator. Since state version 5.
+    /// An operator has recorded a transfer to a creator.
     #[n(4)]
     PaidOut {
         #[n(0)]
         creator_id: AccountId,
     },
-    /// A refund has been pending at the gateway for a day. Since state version 7.
+    /// A refund has been pending at the gateway for a day.
     #[n(5)]
     RefundOverdue {
         #[n(0)]
@@ -703,7 +691,7 @@ pub enum Event {
         #[n(1)]
         creator_id: AccountId,
     },
-    /// One of the [late charges](Payment::late_charges) of an order was refunded. Since state version 7.
+    /// One of the [late charges](Payment::late_charges) of an order was refunded.
     #[n(6)]
     LateChargeRefunded {
         #[n(0)]
@@ -711,7 +699,7 @@ pub enum Event {
         #[n(1)]
         buyer_id: AccountId,
     },
-    /// The gateway has accepted a refund that takes days. Since state version 8.
+    /// The gateway has accepted a refund that takes days.
     #[n(7)]
     RefundPending {
         #[n(0)]
@@ -719,7 +707,7 @@ pub enum Event {
         #[n(1)]
         buyer_id: AccountId,
     },
-    /// A refund was cancelled at the gateway, and is not repeated. Since state version 10, like the next one.
+    /// A refund was cancelled at the gateway, and is not repeated.
     #[n(8)]
     RefundCancelled {
         #[n(0)]

@@ -1,5 +1,4 @@
-//! Which methods a drop offers: what its seller has chosen, of what its account and its currency allow. Since state
-//! version 7.
+//! Which methods a drop offers: what its seller has chosen, of what its account and its currency allow.
 
 use minicbor::{Decode, Encode};
 
@@ -19,7 +18,7 @@ pub struct Capabilities {
     pub methods: Methods,
     #[n(1)]
     pub country: Option<Country>,
-    /// Present while the other methods are not offered, because they would stop cards. Since state version 8.
+    /// Present while the other methods are not offered, because they would stop cards.
     #[n(2)]
     pub cards_only: Option<CardsOnly>,
 }

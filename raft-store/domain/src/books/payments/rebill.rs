@@ -1,5 +1,4 @@
-//! A new bill for a paid order, when the seller moves it to another place or to corrected rates, or swaps its units. Since
-//! state version 7.
+//! A new bill for a paid order, when the seller moves it to another place or to corrected rates, or swaps its units.
 //!
 //! The charge cannot change, so the new bill has the same total: what the seller bears is a reduction, and what the buyer
 //! has paid too much is an overpayment. Earlier refunds are restated at the new rates.

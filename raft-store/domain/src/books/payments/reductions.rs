@@ -1,4 +1,4 @@
-//! Money off the price of units that the buyer keeps, which counts if they are refunded later. Since state version 7.
+//! Money off the price of units that the buyer keeps, which counts if they are refunded later.
 //!
 //! The units of a line cannot be told apart, so the reduced ones are refunded first. Amounts are in minor units, with
 //! added tax.

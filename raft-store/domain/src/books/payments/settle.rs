@@ -1,4 +1,4 @@
-//! Results that an operator records because the shop cannot learn them from the gateway. Since state version 7.
+//! Results that an operator records because the shop cannot learn them from the gateway.
 
 use super::{Dispute, Outcome, Rejection, Reply, Report, ReportDispute, Settle, Stage, Verdict};
 use super::{dispute, report, table};

@@ -18,7 +18,7 @@ use crate::{ApplyError, Entry, FatalError, View};
 /// How many of the newest payments are searched for one that was not free.
 const NEWEST_PAYMENTS_MAX: usize = 1_000;
 
-/// The stored row. Since state version 4.
+/// The stored row.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct ShopGateway {
     #[n(0)]

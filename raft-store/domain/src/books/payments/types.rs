@@ -125,7 +125,7 @@ numbered! {
         /// The gateway has no fingerprint for the card, so it passed unchecked.
         NoFingerprint = 2,
         /// The drop has no such limit, but the share of a network or a discount code depends on the card. The check is removed
-        /// once the payment is created. Since state version 9.
+        /// once the payment is created.
         ForShare = 3,
     }
 }
@@ -208,29 +208,28 @@ pub struct Payment {
     /// Whether the units stay held after a decline.
     #[n(17)]
     pub hold_on_decline: Option<bool>,
-    /// The account and fee rate of its drop. Since state version 4.
+    /// The account and fee rate of its drop.
     #[n(18)]
     pub settlement: Option<Box<crate::books::connect::Settlement>>,
-    /// Present if the drop has a limit per card. Since state version 4.
+    /// Present if the drop has a limit per card.
     #[n(19)]
     pub card_check: Option<CardCheck>,
-    /// How many payments of its order were declined. Since state version 4.
+    /// How many payments of its order were declined.
     #[n(20)]
     pub declines: Option<u32>,
-    /// The part of `amount` that is added tax, on which there is no fee. Absent for 0. Since state version 6.
+    /// The part of `amount` that is added tax, on which there is no fee. Absent for 0.
     #[n(21)]
     pub added_tax: Option<u64>,
-    /// How many refunds there were when the buyer withdrew. Later ones count towards the withdrawn units. Since state
-    /// version 6.
+    /// How many refunds there were when the buyer withdrew. Later ones count towards the withdrawn units.
     #[n(22)]
     pub refunds_before_withdrawal: Option<u32>,
-    /// Present while its due refunds make no progress. Since state version 7.
+    /// Present while its due refunds make no progress.
     #[n(23)]
     pub stall: Option<super::Stall>,
-    /// Absent if only cards were offered. Since state version 7.
+    /// Absent if only cards were offered.
     #[n(24)]
     pub choice: Option<Box<super::MethodChoice>>,
-    /// The version of the seller's own terms that applies to its order. Since state version 8.
+    /// The version of the seller's own terms that applies to its order.
     #[n(25)]
     pub own_terms: Option<u64>,
     /// The seller's reference, if it was paid outside the shop. `method` is then her word, and `gateway` means nothing.
@@ -261,30 +260,28 @@ pub struct Refund {
     pub refund_id: Option<String>,
     #[n(6)]
     pub done_at: Option<Timestamp>,
-    /// The units, if it was requested for some and not for all that were left. Since state version 3.
+    /// The units, if it was requested for some and not for all that were left.
     #[n(7)]
     pub units: Option<u32>,
-    /// Whether it was done before, and failed later. Since state version 3.
+    /// Whether it was done before, and failed later.
     #[n(8)]
     pub was_returned: Option<bool>,
-    /// The part that the creator has refunded in the dashboard of their own account, which returns no fee. Since state
-    /// version 4.
+    /// The part that the creator has refunded in the dashboard of their own account, which returns no fee.
     #[n(9)]
     pub manual_amount: Option<u64>,
-    /// The part that was requested as shipping cost. Since state version 4.
+    /// The part that was requested as shipping cost.
     #[n(10)]
     pub shipping: Option<u64>,
-    /// Whether it was given up, so that it is not sent again. Since state version 5.
+    /// Whether it was given up, so that it is not sent again.
     #[n(11)]
     pub undeliverable: Option<bool>,
-    /// The lines of `units`, if the order has several. Since state version 5.
+    /// The lines of `units`, if the order has several.
     #[n(12)]
     pub lines: Option<Vec<crate::selling::orders::LineUnits>>,
-    /// Why it is undeliverable, unless the card is the reason. Since state version 7.
+    /// Why it is undeliverable, unless the card is the reason.
     #[n(13)]
     pub given_up_for: Option<Obstacle>,
-    /// Its net amount and tax at each rate: read them through [`refund_rates`](super::refund_rates()). Since state version
-    /// 7, like those below.
+    /// Its net amount and tax at each rate: read them through [`refund_rates`](super::refund_rates()).
     #[n(14)]
     pub rates: Option<Vec<crate::selling::orders::RateSum>>,
     /// The part that returns an [overpayment](crate::selling::orders::Bill::overpaid).
@@ -302,13 +299,13 @@ pub struct Refund {
     /// Whether it has left out shipping cost that other orders in the parcel needed.
     #[n(19)]
     pub keeps_shipping: Option<bool>,
-    /// When the gateway accepted this attempt, if its method takes days to pay it. Since state version 8.
+    /// When the gateway accepted this attempt, if its method takes days to pay it.
     #[n(20)]
     pub pending_since: Option<Timestamp>,
-    /// Present if it was cancelled at the gateway, or the bank has reversed it. Since state version 10.
+    /// Present if it was cancelled at the gateway, or the bank has reversed it.
     #[n(21)]
     pub reversal: Option<Box<super::Reversal>>,
-    /// Whether the seller has recorded the return of the restocked units before, if she has said so. Since state version 10.
+    /// Whether the seller has recorded the return of the restocked units before, if she has said so.
     #[n(22)]
     pub came_back: Option<bool>,
 }

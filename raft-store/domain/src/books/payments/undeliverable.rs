@@ -1,5 +1,5 @@
 //! Refunds that were given up, because the buyer's card cannot receive them or because they have stalled. They stay owed,
-//! and are not sent again until somebody asks for that or records them as paid in another way. Since state version 5.
+//! and are not sent again until somebody asks for that or records them as paid in another way.
 
 use super::types::OUTSIDE;
 use super::{

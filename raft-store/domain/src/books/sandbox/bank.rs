@@ -1,4 +1,4 @@
-//! The pretend bank, at which a buyer approves a redirect or gives up. Since state version 7.
+//! The pretend bank, at which a buyer approves a redirect or gives up.
 
 use super::{Decide, Intent, Rejection, Reply, Status, intents, table};
 use crate::foundation::error::ensure;

@@ -1,4 +1,4 @@
-//! Creators' accounts in the sandbox, and their books. Since state version 4.
+//! Creators' accounts in the sandbox, and their books.
 
 use minicbor::{Decode, Encode};
 

@@ -16,10 +16,8 @@ pub enum Command {
     Cancel(#[n(0)] Cancel),
     #[n(3)]
     Refund(#[n(0)] RequestRefund),
-    /// Since state version 4.
     #[n(4)]
     SetAccountStatus(#[n(0)] SetAccountStatus),
-    /// Since state version 7.
     #[n(5)]
     Decide(#[n(0)] Decide),
 }
@@ -35,7 +33,7 @@ pub struct Create {
     pub amount: Money,
     #[n(3)]
     pub method: String,
-    /// Absent for the shop's own account. Since state version 4.
+    /// Absent for the shop's own account.
     #[n(4)]
     pub direct: Option<Box<super::Direct>>,
 }
@@ -89,7 +87,6 @@ pub enum Reply {
     /// The intent as it is after the command.
     #[n(0)]
     Intent(#[n(0)] Intent),
-    /// Since state version 4.
     #[n(1)]
     Account(#[n(0)] Account),
 }
@@ -130,7 +127,7 @@ pub enum Rejection {
         #[n(0)]
         left: u64,
     },
-    /// The creator's account is not active. Since state version 4.
+    /// The creator's account is not active.
     #[n(6)]
     AccountInactive,
 }

@@ -12,7 +12,7 @@ use crate::{Money, OrderId, ParseIdError, Timestamp};
 pub const METHODS: [&str; 5] = [CARD_OK, CARD_SLOW, CARD_TIMEOUT, CARD_DECLINED, CARD_INSUFFICIENT_FUNDS];
 
 /// A card that is charged like `pm_card_ok`, and is the same card for all accounts. The others count as a different card
-/// for each account. Since state version 4.
+/// for each account.
 pub const SHARED_CARD: &str = "pm_card_shared";
 
 pub(super) const CARD_OK: &str = "pm_card_ok";
@@ -90,7 +90,7 @@ pub enum Status {
     Declined,
     #[n(3)]
     Canceled,
-    /// The buyer was sent to the bank. Since state version 7, like the next one.
+    /// The buyer was sent to the bank.
     #[n(4)]
     AtBank,
     /// Canceled while the buyer was at the bank, which can still charge it.
@@ -123,7 +123,7 @@ pub struct Intent {
     pub created_at: Timestamp,
     #[n(8)]
     pub changed_at: Timestamp,
-    /// Absent for the shop's own account. Since state version 4.
+    /// Absent for the shop's own account.
     #[n(9)]
     pub direct: Option<Box<super::Direct>>,
 }

@@ -1,4 +1,4 @@
-//! Drafts: products that are hidden until they are published. Since state version 4.
+//! Drafts: products that are hidden until they are published.
 
 use super::{Event, Product, table};
 use crate::foundation::transaction::Tx;

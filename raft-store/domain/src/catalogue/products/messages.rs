@@ -33,25 +33,20 @@ pub struct Create {
     pub price: Money,
     #[n(6)]
     pub tags: Vec<String>,
-    /// The first one stands for the product. Since state version 3.
+    /// The first one stands for the product.
     #[n(7)]
     pub pictures: Option<Vec<PictureId>>,
-    /// Since state version 4.
     #[n(8)]
     pub safety_information: Option<String>,
-    /// Since state version 4.
     #[n(9)]
     pub draft: Option<bool>,
-    /// Since state version 5.
     #[n(10)]
     pub variants: Option<Vec<Variant>>,
-    /// Since state version 5.
     #[n(11)]
     pub more_image_urls: Option<Vec<String>>,
-    /// The units that are on its shelf. Since state version 7.
+    /// The units that are on its shelf.
     #[n(12)]
     pub counts: Option<Vec<StartingCount>>,
-    /// Since state version 8.
     #[n(13)]
     pub settings: Option<Settings>,
 }
@@ -66,7 +61,7 @@ pub struct Settings {
     pub message: Option<String>,
     #[n(2)]
     pub tax_class: Option<TaxClass>,
-    /// Whether a new draft is provisional. Since state version 9.
+    /// Whether a new draft is provisional.
     #[n(3)]
     pub provisional: Option<bool>,
     /// An empty text removes it.
@@ -104,22 +99,21 @@ pub struct Edit {
     pub price: Option<Money>,
     #[n(7)]
     pub tags: Option<Vec<String>>,
-    /// Replaces all. Since state version 3.
+    /// Replaces all.
     #[n(8)]
     pub pictures: Option<Vec<PictureId>>,
-    /// Empty: removes it. Since state version 4.
+    /// Empty: removes it.
     #[n(9)]
     pub safety_information: Option<String>,
-    /// `false` publishes the product, `true` makes it a draft again. Since state version 4.
+    /// `false` publishes the product, `true` makes it a draft again.
     #[n(10)]
     pub draft: Option<bool>,
-    /// Replaces all. Since state version 5.
+    /// Replaces all.
     #[n(11)]
     pub variants: Option<Vec<Variant>>,
-    /// Replaces all. Since state version 5.
+    /// Replaces all.
     #[n(12)]
     pub more_image_urls: Option<Vec<String>>,
-    /// Since state version 8.
     #[n(13)]
     pub settings: Option<Settings>,
 }
@@ -175,7 +169,7 @@ pub enum Rejection {
     /// No such picture of this creator, or it is not stored yet.
     #[n(6)]
     PictureNotFound,
-    /// A product that has a drop cannot become a draft. Since state version 4.
+    /// A product that has a drop cannot become a draft.
     #[n(7)]
     InDrop,
     /// Another product of the seller has this SKU, or this product would have it twice.

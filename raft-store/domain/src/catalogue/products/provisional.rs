@@ -1,4 +1,4 @@
-//! Drafts that exist only for a drop that is still being planned. Since state version 9.
+//! Drafts that exist only for a drop that is still being planned.
 //!
 //! They are in no list. A drop publishes them like any draft, and ticks delete those whose plan was abandoned.
 

@@ -41,7 +41,6 @@ pub struct Variant {
     /// In the product's currency. Absent if it costs what the product costs.
     #[n(1)]
     pub price: Option<Money>,
-    /// Since state version 6.
     #[n(2)]
     pub image_url: Option<String>,
     /// In an edit, an absent SKU stays as it is, and an empty one is removed.
@@ -73,34 +72,34 @@ pub struct Product {
     pub version: u64,
     #[n(9)]
     pub retired: bool,
-    /// The first one stands for it. Absent for none. Since state version 3.
+    /// The first one stands for it. Absent for none.
     #[n(10)]
     pub pictures: Option<Vec<PictureId>>,
-    /// The manufacturer and safety warnings. Since state version 4.
+    /// The manufacturer and safety warnings.
     #[n(11)]
     pub safety_information: Option<String>,
-    /// Absent for `false`. Since state version 4.
+    /// Absent for `false`.
     #[n(12)]
     pub draft: Option<bool>,
-    /// Absent for none. Since state version 5.
+    /// Absent for none.
     #[n(13)]
     pub variants: Option<Vec<Variant>>,
-    /// The images after `image_url`. Absent for none. Since state version 5.
+    /// The images after `image_url`. Absent for none.
     #[n(14)]
     pub more_image_urls: Option<Vec<String>>,
-    /// What its items were last given in a drop. Since state version 7.
+    /// What its items were last given in a drop.
     #[n(15)]
     pub tax_class: TaxClass,
     /// Whether it is made fresh for each drop. Absent until the seller has said so of the product, and not only of a
-    /// series. Since state version 8, like the next field.
+    /// series.
     #[n(16)]
     pub fresh: Option<bool>,
     #[n(17)]
     pub delivery: Option<Box<Delivery>>,
-    /// When it is deleted, while it is a provisional draft. Since state version 9.
+    /// When it is deleted, while it is a provisional draft.
     #[n(18)]
     pub expires_at: Option<Timestamp>,
-    /// Absent for `false`. Since state version 9.
+    /// Absent for `false`.
     #[n(19)]
     pub unlisted: Option<bool>,
     /// The seller's own article number. It also stands for the variants that have none.

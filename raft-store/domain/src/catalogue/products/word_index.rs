@@ -1,4 +1,4 @@
-//! The index of each creator's products by word, and its backfill. Since state version 4.
+//! The index of each creator's products by word, and its backfill.
 
 use minicbor::{Decode, Encode};
 

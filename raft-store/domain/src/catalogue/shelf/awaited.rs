@@ -1,4 +1,4 @@
-//! A planned drop gets the units that it awaits when it first takes picks or orders. Since state version 9.
+//! A planned drop gets the units that it awaits when it first takes picks or orders.
 //!
 //! Nothing is reserved for it until then. It gets what is on the shelf or free in other drops at that time, up to the
 //! planned quantity. So of two planned drops that want the same goods, the later one gets what the earlier one has left.

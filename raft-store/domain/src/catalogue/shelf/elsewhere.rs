@@ -14,7 +14,7 @@ use crate::selling::drops::{self, Drop, Phase, Stage};
 use crate::selling::orders::{Order, Status};
 use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, View};
 
-/// The main drop that units leave first. Since state version 9.
+/// The main drop that units leave first.
 pub(super) struct Source {
     pub drop_id: DropId,
     /// Under the name that it has in that drop.

@@ -1,4 +1,4 @@
-//! An unlisted drop returns what it has taken from open drops, as far as it does not sell it. Since state version 9.
+//! An unlisted drop returns what it has taken from open drops, as far as it does not sell it.
 //!
 //! Units from the shelf count as sold first. Units that are held at the end follow when their hold does not become a sale.
 

@@ -1,4 +1,4 @@
-//! Keeps a drop's [`ShelfMarks`] in step with a command that changes its items. Since state version 9.
+//! Keeps a drop's [`ShelfMarks`] in step with a command that changes its items.
 
 use super::types::Lot;
 use crate::foundation::transaction::Tx;

@@ -55,7 +55,7 @@ pub enum Change {
         #[n(1)]
         expected: Option<u64>,
     },
-    /// As `CameBack`, but the units go on sale in the drop that sold them, if that still sells them. Since state version 8.
+    /// As `CameBack`, but the units go on sale in the drop that sold them, if that still sells them.
     #[n(4)]
     Returned {
         #[n(0)]
@@ -65,7 +65,7 @@ pub enum Change {
         #[n(1)]
         drop_id: Option<DropId>,
     },
-    /// As `SoldElsewhere`, but the units leave this drop first. Fresh goods leave no other. Since state version 9.
+    /// As `SoldElsewhere`, but the units leave this drop first. Fresh goods leave no other.
     #[n(5)]
     SoldFromDrop {
         #[n(0)]
@@ -136,13 +136,13 @@ pub enum Rejection {
         #[n(1)]
         left: u64,
     },
-    /// Another variant of the product has this name, or had it. Since state version 8.
+    /// Another variant of the product has this name, or had it.
     #[n(9)]
     NameTaken {
         #[n(0)]
         variant: String,
     },
-    /// The drop has fewer free units of a fresh good. Since state version 9, like the next one.
+    /// The drop has fewer free units of a fresh good.
     #[n(10)]
     NoneInBatch {
         #[n(0)]

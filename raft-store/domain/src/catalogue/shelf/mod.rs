@@ -1,4 +1,4 @@
-//! One count for each product or variant. Since state version 7.
+//! One count for each product or variant.
 //!
 //! ```text
 //!  made = on the shelf + in drops (available or held) + sold + gone

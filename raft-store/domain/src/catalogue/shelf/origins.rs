@@ -1,4 +1,4 @@
-//! Where gone units were taken from, so that one which comes back returns there. Since state version 10.
+//! Where gone units were taken from, so that one which comes back returns there.
 
 use super::types::Origin;
 use super::{DROPS_MAX, Good, table};

@@ -1,4 +1,4 @@
-//! A count follows the new name of its variant. Since state version 8.
+//! A count follows the new name of its variant.
 //!
 //! Drops keep the name that their buyers saw, and so does the tally that sums them. That tally hands on whatever reaches its
 //! shelf, and readers add the rest of it to the count under the new name.

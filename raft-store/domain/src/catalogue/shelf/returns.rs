@@ -1,4 +1,4 @@
-//! What comes back goes on sale again in the drop that sold it, and so to its waitlist. Since state version 8.
+//! What comes back goes on sale again in the drop that sold it, and so to its waitlist.
 
 use std::collections::BTreeSet;
 
@@ -96,7 +96,7 @@ pub(super) fn put_on_sale(
     add_from_shelf(tx, entry, &open, good, units)
 }
 
-/// Undoes a sale elsewhere of fresh goods, which belong to their drop and have no use on the shelf. Since state version 9.
+/// Undoes a sale elsewhere of fresh goods, which belong to their drop and have no use on the shelf.
 pub(super) fn put_into_batch(
     tx: &mut Tx,
     entry: &Entry,

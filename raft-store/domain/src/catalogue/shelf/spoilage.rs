@@ -1,5 +1,5 @@
 //! Leftovers are thrown away when their product turns out to be fresh, but only those that are still on the shelf. A drop
-//! that is over can list more than that, for example after its variant has been renamed. Since state version 9.
+//! that is over can list more than that, for example after its variant has been renamed.
 
 use super::types::{Tally, Units};
 use super::{Good, table};

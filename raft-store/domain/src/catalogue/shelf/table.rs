@@ -31,7 +31,7 @@ struct RecordRow {
     lots: Vec<(Units, u64)>,
     #[n(1)]
     is_unsettled: bool,
-    /// The batch of each item, if any has one. Since state version 9.
+    /// The batch of each item, if any has one.
     #[n(2)]
     batches: Option<Vec<u64>>,
 }

@@ -1,4 +1,4 @@
-//! A drop takes over units that are free in the seller's other open drops. Since state version 8.
+//! A drop takes over units that are free in the seller's other open drops.
 
 use std::collections::{BTreeMap, btree_map};
 

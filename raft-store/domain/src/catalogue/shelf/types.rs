@@ -138,21 +138,21 @@ pub(super) struct Tally {
     /// The drop that has sold all of those, if that is certain.
     #[n(9)]
     pub unrefunded_in: Option<DropId>,
-    /// The present name of its variant, which gets all that reaches this shelf. Since state version 8, like the next one.
+    /// The present name of its variant, which gets all that reaches this shelf.
     #[n(10)]
     pub renamed_to: Option<String>,
     /// The names whose `renamed_to` is this one.
     #[n(11)]
     pub former_names: Option<Vec<String>>,
     /// Units that have come back and were taken for gone or refunded ones, although they may be a buyer's whose order can
-    /// still be refunded. Since state version 9.
+    /// still be refunded.
     #[n(12)]
     pub maybe_returned: Option<u64>,
     /// Leftovers that had left the shelf when they turned out to be fresh. Their drops list them as perished, but they
-    /// count where they have gone. Since state version 9.
+    /// count where they have gone.
     #[n(13)]
     pub taken_leftovers: Option<u64>,
-    /// Where the latest gone units were, the oldest first. Since state version 10.
+    /// Where the latest gone units were, the oldest first.
     #[n(14)]
     pub origins: Option<Vec<Origin>>,
 }

@@ -1,4 +1,4 @@
-//! The time that deletions go by. Since state version 5.
+//! The time that deletions go by.
 //!
 //! A long stop and a wrong clock look the same: the leader's clock jumps. So deletions leave a jump out until the cluster
 //! has run for some days after it, which gives an operator the time to correct the clock. Ticks record the leader's clock

@@ -1,4 +1,4 @@
-//! Reminds buyers of their pickup, a day before it. Since state version 6.
+//! Reminds buyers of their pickup, a day before it.
 
 use crate::foundation::transaction::Tx;
 use crate::notifying::updates::{self, Reason};

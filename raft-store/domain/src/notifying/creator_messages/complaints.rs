@@ -1,4 +1,4 @@
-//! Spam complaints about the messages of creators. Since state version 7.
+//! Spam complaints about the messages of creators.
 //!
 //! A report names only an address, so it counts against the creator whose message that address got last.
 

@@ -6,7 +6,6 @@ use super::{Audience, Content, Message};
 use crate::foundation::typed::replies;
 use crate::{AccountId, MessageId, Timestamp};
 
-/// Since state version 6.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Command {
     #[n(0)]
@@ -85,7 +84,7 @@ pub enum Rejection {
         #[n(0)]
         next_at: Timestamp,
     },
-    /// See [`super::is_news_stopped`]. Since state version 7.
+    /// See [`super::is_news_stopped`].
     #[n(7)]
     Reported,
 }

@@ -1,4 +1,4 @@
-//! What creators write to their followers, or to the buyers of a drop or a pickup time. Since state version 6.
+//! What creators write to their followers, or to the buyers of a drop or a pickup time.
 //!
 //! ```text
 //!  send ──► waiting ──tick──► collecting ──ticks──► started ──90 days──► deleted

@@ -29,7 +29,7 @@ pub struct Audience {
     /// The place of that pickup.
     #[n(2)]
     pub place: Option<String>,
-    /// An item of the drop. Since state version 7, like the next one.
+    /// An item of the drop.
     #[n(3)]
     pub sku: Option<String>,
     #[n(4)]
@@ -78,7 +78,7 @@ pub enum Status {
     /// It had not reached everybody after [`SENDING_MS`].
     #[n(6)]
     Outdated,
-    /// Complaints stopped its creator's news before it had reached everybody. Since state version 7.
+    /// Complaints stopped its creator's news before it had reached everybody.
     #[n(7)]
     Reported,
 }
@@ -121,7 +121,7 @@ pub struct Message {
     /// The log index at which the cluster had last been restored when the message was written.
     #[n(11)]
     pub last_restore: Option<u64>,
-    /// The buyers whom it is withheld from, if any. Since state version 7, like the next one.
+    /// The buyers whom it is withheld from, if any.
     #[n(12)]
     pub left_out: Option<u64>,
     /// Its emails in the mail queue, if any. Its broadcast counts the others.
@@ -133,7 +133,7 @@ pub struct Message {
 }
 
 /// Who had booked a pickup time when a message to it was written. The seller may move or remove that time before the
-/// message starts, and another slot may take it. Since state version 7.
+/// message starts, and another slot may take it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
 pub struct Bookings {
     /// The orders whose buyers are still to be collected, wherever they are by then.
@@ -178,7 +178,7 @@ pub struct Recipient {
     /// unsubscribe from.
     #[n(1)]
     pub awaits_goods: bool,
-    /// Present for a buyer who does not get the message, and is stored only to be counted once. Since state version 7.
+    /// Present for a buyer who does not get the message, and is stored only to be counted once.
     #[n(2)]
     pub is_left_out: Option<bool>,
 }

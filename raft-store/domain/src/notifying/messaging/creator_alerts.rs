@@ -1,5 +1,4 @@
-//! What creators are told about their own drops: the first sale, the sell-out, and shipments that are due. Since state
-//! version 4.
+//! What creators are told about their own drops: the first sale, the sell-out, and shipments that are due.
 //!
 //! The leader finds them, so a purchase writes nothing for them. Each is a broadcast whose only recipient is the creator:
 //! its row keeps an alert from being repeated, and has the progress of the push. The inbox and the mail follow from its

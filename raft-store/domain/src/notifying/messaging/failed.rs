@@ -1,4 +1,4 @@
-//! The index of failed mails, which operators read instead of all mails of thirty days. Since state version 10.
+//! The index of failed mails, which operators read instead of all mails of thirty days.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,5 @@
 //! The emails of a creator's message that take the mail queue, where they outlive a leader and a relay's outage: those
-//! about open orders, and those that the relay has deferred. Since state version 7.
+//! about open orders, and those that the relay has deferred.
 
 use super::{BATCH_MAX, Kind, Mail, MailState, RecordMessage, Rejection, Reply, table};
 use crate::foundation::error::ensure;

@@ -11,7 +11,6 @@ use crate::people::accounts;
 use crate::selling::shipping::SealedAddress;
 use crate::{AccountId, DropId, InvitationId, MailId, MessageId, OrderId};
 
-/// Since state version 3.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Command {
     /// The first ones stay.
@@ -41,23 +40,18 @@ pub enum Command {
     Invite(#[n(0)] Invite),
     #[n(12)]
     AnswerInvitation(#[n(0)] AnswerInvitation),
-    /// Since state version 4.
     #[n(50)]
     SetCreatorChannels(#[n(0)] SetCreatorChannels),
-    /// Since state version 4, like the next one.
     #[n(51)]
     ReportBounces(#[n(0)] ReportBounces),
     #[n(52)]
     ResumeInvitations(#[n(0)] ResumeInvitations),
-    /// Since state version 7.
     #[n(80)]
     ReplaceSecret(#[n(0)] ReplaceSecret),
-    /// Since state version 7, like the next one.
     #[n(53)]
     RecordMessage(#[n(0)] RecordMessage),
     #[n(54)]
     ChangeNews(#[n(0)] ChangeNews),
-    /// Since state version 10, like the next two.
     #[n(55)]
     ResendAll(#[n(0)] ResendAll),
     #[n(56)]
@@ -105,7 +99,7 @@ pub struct RequestMail {
     /// The other address: for [`Kind::NewEmail`] only.
     #[n(4)]
     pub email: Option<String>,
-    /// The network that asks for a [`Kind::SignInCode`]. Since state version 9.
+    /// The network that asks for a [`Kind::SignInCode`].
     #[n(5)]
     pub sender: Option<super::SenderId>,
 }
@@ -144,10 +138,10 @@ pub struct NewMail {
     pub account_id: AccountId,
     #[n(3)]
     pub order_id: Option<OrderId>,
-    /// What a mail about a takedown is about. Since state version 4.
+    /// What a mail about a takedown is about.
     #[n(4)]
     pub subject: Option<crate::people::sellers::Subject>,
-    /// What a [`Kind::Update`] says. Since state version 6.
+    /// What a [`Kind::Update`] says.
     #[n(5)]
     pub reason: Option<crate::notifying::notifications::Reason>,
 }
@@ -163,7 +157,7 @@ pub struct NewBroadcast {
     /// Whether mails go out, too.
     #[n(3)]
     pub by_mail: bool,
-    /// See [`super::Broadcast::starts_after`]. Since state version 8.
+    /// See [`super::Broadcast::starts_after`].
     #[n(4)]
     pub starts_after: Option<AccountId>,
 }
@@ -321,7 +315,7 @@ pub struct Advance {
     /// It is outdated: no other follower gets it.
     #[n(5)]
     pub close: bool,
-    /// With `close`: whether the daily quota was holding its mails back. Since state version 8.
+    /// With `close`: whether the daily quota was holding its mails back.
     #[n(6)]
     pub by_quota: Option<bool>,
 }
@@ -426,13 +420,13 @@ pub struct SignInByCode {
     pub sign_in: accounts::SignIn,
     #[n(1)]
     pub code: u32,
-    /// The session that the browser has already. Since state version 4, like the next one.
+    /// The session that the browser has already.
     #[n(2)]
     pub session: Option<crate::SessionId>,
     /// Whether the refresh token is the same for every attempt, so that a repetition gets the session of the first.
     #[n(3)]
     pub is_repeatable: Option<bool>,
-    /// The network that sends the code. Since state version 9.
+    /// The network that sends the code.
     #[n(4)]
     pub sender: Option<super::SenderId>,
 }
@@ -586,7 +580,7 @@ pub enum Rejection {
         #[n(0)]
         left: u64,
     },
-    /// Too many of the creator's invitations bounced or were reported as spam. Since state version 4.
+    /// Too many of the creator's invitations bounced or were reported as spam.
     #[n(51)]
     InvitationsStopped,
 }

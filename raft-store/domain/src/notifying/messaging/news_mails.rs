@@ -1,5 +1,5 @@
 //! The mails of a broadcast that the relay did not accept at the first try. They move to the mail queue, where they outlive
-//! a leader and an outage, and where operators see them. Since state version 10.
+//! a leader and an outage, and where operators see them.
 
 use super::{BATCH_MAX, Broadcast, Kind, Mail, MailState, QueueNews, Rejection, Reply, table};
 use crate::foundation::error::ensure;

@@ -1,4 +1,4 @@
-//! The networks that have asked for an account's sign-in code or guessed at it. Since state version 9.
+//! The networks that have asked for an account's sign-in code or guessed at it.
 //!
 //! Anybody can type an address. So wrong guesses do not end a code for a network that has not made them, and the pause after a
 //! stranger's requests does not apply to the first one of another network. Both hold for a few networks a day, which bounds the

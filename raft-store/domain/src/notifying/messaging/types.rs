@@ -86,7 +86,7 @@ pub enum Kind {
     /// What becomes of a draw, for its entrants. The number is also that of the bit and in keys.
     #[n(15)]
     Draw = 15,
-    /// To a creator: what was taken down, why, and how to object. Since state version 4, like the next two.
+    /// To a creator: what was taken down, why, and how to object.
     #[n(16)]
     Takedown,
     #[n(17)]
@@ -94,10 +94,10 @@ pub enum Kind {
     /// An application to sell was approved or declined.
     #[n(18)]
     SellerDecision,
-    /// A creator's account at the gateway cannot take payments, or lacks the funds for refunds. Since state version 4.
+    /// A creator's account at the gateway cannot take payments, or lacks the funds for refunds.
     #[n(19)]
     PaymentAccount,
-    /// To the sender of an abuse report. Since state version 4, like the next four.
+    /// To the sender of an abuse report.
     #[n(20)]
     ReportReceived,
     #[n(21)]
@@ -111,7 +111,7 @@ pub enum Kind {
     /// To the creator.
     #[n(24)]
     WithdrawalRevoked,
-    /// To the creator: a drop has its first paid order. Since state version 4, like the next two.
+    /// To the creator: a drop has its first paid order.
     #[n(25)]
     FirstSale,
     /// To the creator: all units of a drop are paid for.
@@ -120,46 +120,46 @@ pub enum Kind {
     /// To the creator: orders of a drop should be shipped by now.
     #[n(27)]
     ShipmentsDue,
-    /// To the buyer: a shipment was corrected or undone. Since state version 4, like the next one.
+    /// To the buyer: a shipment was corrected or undone.
     #[n(28)]
     ShipmentChanged,
     /// To the buyer: the seller has corrected the shipping address.
     #[n(29)]
     AddressCorrected,
-    /// To the buyer: the order ships later than promised. Since state version 4.
+    /// To the buyer: the order ships later than promised.
     #[n(30)]
     Delayed,
-    /// To a waiter: what they wait for is sold in another drop. Since state version 5.
+    /// To a waiter: what they wait for is sold in another drop.
     #[n(31)]
     Rerun,
-    /// To the creator: a dispute was opened, won or lost. Since state version 5, like the next one.
+    /// To the creator: a dispute was opened, won or lost.
     #[n(32)]
     Dispute,
     /// To the creator: an operator has recorded a payout.
     #[n(33)]
     Payout,
-    /// To a buyer: their place, hold or pickup has ended or moved, for the mail's [`Reason`]. Since state version 6.
+    /// To a buyer: their place, hold or pickup has ended or moved, for the mail's [`Reason`].
     #[n(34)]
     Update,
-    /// To the buyer: the seller has swapped units for another item. Since state version 6.
+    /// To the buyer: the seller has swapped units for another item.
     #[n(35)]
     Swapped,
-    /// A drop was published, and opens later. Since state version 6.
+    /// A drop was published, and opens later.
     #[n(40)]
     Published = 40,
-    /// A drop opens, or its draw closes, at another time than followers were told. Since state version 7.
+    /// A drop opens, or its draw closes, at another time than followers were told.
     #[n(41)]
     Correction = 41,
-    /// To the creator: the offers of an item keep ending unpaid. Since state version 7.
+    /// To the creator: the offers of an item keep ending unpaid.
     #[n(45)]
     OffersUnpaid = 45,
-    /// To the creator: all pickup times of a drop are full. Since state version 7.
+    /// To the creator: all pickup times of a drop are full.
     #[n(46)]
     FullyBooked = 46,
-    /// To the buyer: a payment that they approved after it was cancelled is refunded. Since state version 7.
+    /// To the buyer: a payment that they approved after it was cancelled is refunded.
     #[n(47)]
     LateRefund = 47,
-    /// What a creator has written to followers or buyers. Since state version 6.
+    /// What a creator has written to followers or buyers.
     #[n(50)]
     Message = 50,
 }
@@ -386,22 +386,22 @@ pub struct Mail {
     /// What the relay said last.
     #[n(9)]
     pub answer: Option<String>,
-    /// What a mail about a takedown is about, or the drop of deferred news. Since state version 4.
+    /// What a mail about a takedown is about, or the drop of deferred news.
     #[n(10)]
     pub subject: Option<crate::people::sellers::Subject>,
-    /// The abuse report that has the recipient's address. `account_id` is zero then. Since state version 4.
+    /// The abuse report that has the recipient's address. `account_id` is zero then.
     #[n(11)]
     pub report_id: Option<ReportId>,
-    /// What a [`Kind::Update`] says. Since state version 6, like the next one.
+    /// What a [`Kind::Update`] says.
     #[n(12)]
     pub reason: Option<Reason>,
     /// Present for an offer, which may last only minutes.
     #[n(13)]
     pub goes_first: Option<bool>,
-    /// What a [`Kind::Message`] delivers. It has an order only if its recipient waits for goods. Since state version 7.
+    /// What a [`Kind::Message`] delivers. It has an order only if its recipient waits for goods.
     #[n(14)]
     pub message_id: Option<MessageId>,
-    /// How often it was made due because the relay had accepted another mail. Since state version 10.
+    /// How often it was made due because the relay had accepted another mail.
     #[n(15)]
     pub wakes: Option<u32>,
 }
@@ -478,7 +478,7 @@ pub struct Keys {
     /// this key.
     #[cbor(n(1), with = "minicbor::bytes")]
     pub links: [u8; 32],
-    /// See [`Keys::signing_secret`]. Since state version 7.
+    /// See [`Keys::signing_secret`].
     #[cbor(n(2), with = "minicbor::bytes")]
     pub replacement: Option<[u8; 32]>,
 }
@@ -522,7 +522,7 @@ pub struct Requests {
     /// are in the mailbox of a stranger, if the former address was a typing error.
     #[n(7)]
     pub sent_to: Option<String>,
-    /// Those of that day, for a sign-in code. Since state version 9, like the next one.
+    /// Those of that day, for a sign-in code.
     #[n(8)]
     pub senders: Option<Vec<super::Sender>>,
     /// Present if wrong guesses have used up `guesses_left`. The code still serves the networks that have not made them.
@@ -621,7 +621,7 @@ pub struct Broadcast {
     pub mail: Progress,
     #[n(5)]
     pub push: Progress,
-    /// It begins behind this follower, and wraps around. Since state version 8, like the next two.
+    /// It begins behind this follower, and wraps around.
     #[n(6)]
     pub starts_after: Option<AccountId>,
     /// For a reminder: the start that its drop had when it began.

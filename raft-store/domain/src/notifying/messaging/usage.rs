@@ -14,7 +14,6 @@ use crate::{AccountId, FatalError, Feature, HOUR_MS, Timestamp, View};
 /// Relays count the last 24 hours, which the current hour and the 24 before it always include.
 const HOURS: u64 = 25;
 
-/// Since state version 4.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
 pub struct Usage {
     /// Hours since 1970 with their counts, oldest first.
@@ -22,7 +21,7 @@ pub struct Usage {
     hours: Vec<(u64, u64)>,
 }
 
-/// What one creator has sent. Since state version 8.
+/// What one creator has sent.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
 pub struct CreatorUsage {
     /// Only news and other bulk mails count.

@@ -55,7 +55,6 @@ pub enum Rejection {
     BadField,
 }
 
-/// Since state version 4.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Event {
     /// A creator is told about one of their drops. Only the inbox shows it, not streams or webhooks.
@@ -68,8 +67,7 @@ pub enum Event {
         #[n(2)]
         creator_id: AccountId,
     },
-    /// A buyer is told that their place or order has ended or moved. Streams and webhooks do not show it. Since state
-    /// version 6.
+    /// A buyer is told that their place or order has ended or moved. Streams and webhooks do not show it.
     #[n(1)]
     ForBuyer {
         #[n(0)]
@@ -100,7 +98,7 @@ pub enum Event {
         #[n(2)]
         account_id: AccountId,
     },
-    /// All recipients of a message are known, so its emails and pushes can begin. Since state version 6, like the last two.
+    /// All recipients of a message are known, so its emails and pushes can begin.
     #[n(12)]
     MessageStarted {
         #[n(0)]
@@ -109,7 +107,7 @@ pub enum Event {
         creator_id: AccountId,
     },
     /// All units of a drop are paid for, for the first time. Its followers and chats are told, but not streams or other
-    /// webhooks. Since state version 9.
+    /// webhooks.
     #[n(13)]
     AllSold {
         #[n(0)]

@@ -1,4 +1,4 @@
-//! Tells followers once that a drop is sold out, when its last unit is paid for. Since state version 9.
+//! Tells followers once that a drop is sold out, when its last unit is paid for.
 //!
 //! The drop's own `SoldOut` cannot serve for that: it comes with the last hold, and again after each one that ends unpaid.
 

@@ -51,27 +51,25 @@ pub enum Kind {
     OrderShipped,
     #[n(15)]
     OrderPartiallyRefunded,
-    /// For the creator of a drop. Since state version 4, like the next two.
+    /// For the creator of a drop.
     #[n(16)]
     FirstSale,
     #[n(17)]
     AllSold,
     #[n(18)]
     ShipmentsDue,
-    /// Since state version 4.
     #[n(19)]
     DrawLost,
-    /// For the buyer. Since state version 4, like the next two.
+    /// For the buyer.
     #[n(20)]
     ShipmentCorrected,
     #[n(21)]
     ShipmentUndone,
     #[n(22)]
     AddressCorrected,
-    /// Since state version 6.
     #[n(40)]
     OrderSwapped,
-    /// See [`Reason`](super::Reason). Since state version 6, like the next ones.
+    /// See [`Reason`](super::Reason).
     #[n(23)]
     PlaceCancelled,
     #[n(24)]
@@ -96,7 +94,7 @@ pub enum Kind {
     /// What a creator has written to followers or buyers.
     #[n(50)]
     Message,
-    /// See [`Reason`](super::Reason). Since state version 7, like the next ones.
+    /// See [`Reason`](super::Reason).
     #[n(51)]
     PlaceMovedBack,
     #[n(52)]

@@ -38,7 +38,7 @@ pub struct Create {
     pub events: Vec<String>,
     #[n(4)]
     pub secret: SecretBytes,
-    /// Whether the body is a message in Discord's form. Since state version 3.
+    /// Whether the body is a message in Discord's form.
     #[n(5)]
     pub discord: Option<bool>,
 }

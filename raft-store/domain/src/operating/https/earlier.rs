@@ -1,4 +1,4 @@
-//! The upkeep of the lists in [`Earlier`]. Since state version 6.
+//! The upkeep of the lists in [`Earlier`].
 
 use super::{Certificate, Earlier, Failure, State, Step, Target};
 use crate::Timestamp;

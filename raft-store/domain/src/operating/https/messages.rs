@@ -72,18 +72,18 @@ pub enum Step {
     Advised {
         #[n(0)]
         renew_at: Timestamp,
-        /// The position in [`State::certificates`](super::State::certificates); absent for 0. Since state version 6.
+        /// The position in [`State::certificates`](super::State::certificates); absent for 0.
         #[n(1)]
         position: Option<u32>,
     },
-    /// An exposed certificate is revoked, or has expired. Since state version 6.
+    /// An exposed certificate is revoked, or has expired.
     #[n(5)]
     Revoked {
         /// The position in [`State::certificates`](super::State::certificates).
         #[n(0)]
         position: u32,
     },
-    /// An exposed account is deactivated. Since state version 6.
+    /// An exposed account is deactivated.
     #[n(6)]
     Deactivated {
         /// The position in [`Earlier::accounts`](super::Earlier::accounts).
@@ -116,7 +116,7 @@ impl Step {
 pub struct Renew {}
 
 /// An operator's notice that a stranger may have all private keys: those of the certificates, the account and the
-/// order. Since state version 6.
+/// order.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Revoke {}
 

@@ -1,4 +1,4 @@
-//! The certificate of the public ports, and the progress of ordering the next one from a CA. Since state version 5.
+//! The certificate of the public ports, and the progress of ordering the next one from a CA.
 //!
 //! The leader records each step, so that any node can answer the CA's challenge and the next leader can go on:
 //!

@@ -28,7 +28,6 @@ pub struct State {
     /// Whether an operator wants an order now.
     #[n(5)]
     pub is_requested: bool,
-    /// Since state version 6.
     #[cbor(n(6), skip_if = "Earlier::is_empty")]
     pub earlier: Earlier,
 }
@@ -120,7 +119,7 @@ pub struct Certificate {
     /// When the CA wants it renewed (RFC 9773).
     #[n(6)]
     pub advised: Option<Timestamp>,
-    /// Whether a stranger may have its key. Absent for `false`. Since state version 6.
+    /// Whether a stranger may have its key. Absent for `false`.
     #[n(7)]
     pub exposed: Option<bool>,
 }
@@ -166,7 +165,7 @@ pub struct Failure {
     /// The pause that the CA has asked for; 0 for none.
     #[n(5)]
     pub retry_after_ms: u64,
-    /// Whether an operator has asked for an order since. Absent for `false`. Since state version 6.
+    /// Whether an operator has asked for an order since. Absent for `false`.
     #[n(6)]
     pub retry_requested: Option<bool>,
 }

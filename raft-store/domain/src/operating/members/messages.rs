@@ -20,10 +20,8 @@ pub enum Command {
     EvictMembers(#[n(0)] EvictMembers),
     #[n(17)]
     ActivateVersion(#[n(0)] ActivateVersion),
-    /// Since state version 5.
     #[n(18)]
     ConfirmTime(#[n(0)] ConfirmTime),
-    /// Since state version 7.
     #[n(19)]
     DismissRestore(#[n(0)] DismissRestore),
 }
@@ -92,7 +90,7 @@ pub struct Remove {
 pub struct EvictMembers {
     #[n(0)]
     pub node_ids: Vec<u64>,
-    /// The last entry that the survivor had. Later ones may be lost, so the drops are paused. Since state version 6.
+    /// The last entry that the survivor had. Later ones may be lost, so the drops are paused.
     #[n(1)]
     pub last_kept_index: Option<u64>,
 }

@@ -1,4 +1,4 @@
-//! An email address that is not confirmed yet may be mistyped, or somebody else's. Since state version 4.
+//! An email address that is not confirmed yet may be mistyped, or somebody else's.
 
 use minicbor::{Decode, Encode};
 

@@ -39,7 +39,6 @@ pub enum Command {
     RevokeSigningKey(#[n(0)] RevokeSigningKey),
     #[n(5)]
     Import(#[n(0)] Import),
-    /// Since state version 3, like the next ones.
     #[n(13)]
     VerifyEmail(#[n(0)] VerifyEmail),
     #[n(14)]
@@ -66,7 +65,6 @@ pub enum Command {
     SetSecondFactor(#[n(0)] SetSecondFactor),
     #[n(25)]
     SignInByProof(#[n(0)] SignInByProof),
-    /// Since state version 4, like the next ones.
     #[n(26)]
     RegisterGuest(#[n(0)] RegisterGuest),
     #[n(27)]
@@ -96,7 +94,6 @@ pub struct Register {
     /// An argon2id hash in PHC string format, computed by the node that takes the request.
     #[n(4)]
     pub password_hash: String,
-    /// Since state version 3.
     #[n(5)]
     pub language: Option<String>,
 }
@@ -117,7 +114,7 @@ pub struct SignIn {
     /// The account's session epoch when its password was verified: after a concurrent change the sign-in is rejected.
     #[n(4)]
     pub session_epoch: Option<u64>,
-    /// What signs in, as "Firefox on Linux". Since state version 3.
+    /// What signs in, as "Firefox on Linux".
     #[n(5)]
     pub device: Option<String>,
 }
@@ -162,8 +159,7 @@ pub struct ChangePassword {
     /// Present if the old password was verified; absent for a change by an operator.
     #[n(3)]
     pub password_check: Option<PasswordCheck>,
-    /// Whether it is set by a link in a mail; without a password, by a reader who has not opened the account. Since state
-    /// version 3.
+    /// Whether it is set by a link in a mail; without a password, by a reader who has not opened the account.
     #[n(4)]
     pub by_mail: Option<bool>,
 }
@@ -236,7 +232,7 @@ pub struct RevokeSigningKey {
 pub struct Import {
     #[n(0)]
     pub accounts: Vec<ImportedAccount>,
-    /// Whether the addresses are known to be right. Since state version 3.
+    /// Whether the addresses are known to be right.
     #[n(1)]
     pub verified: Option<bool>,
 }
@@ -587,7 +583,7 @@ pub enum Rejection {
     /// The proof was used before. Or the passkey was copied: its counter went back.
     #[n(12)]
     ProofUsed,
-    /// A guest has to sign in by mail first. Since state version 4, like the next ones.
+    /// A guest has to sign in by mail first.
     #[n(13)]
     Guest,
     /// A confirmed address is changed, not corrected.

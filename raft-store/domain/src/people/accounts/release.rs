@@ -1,4 +1,4 @@
-//! The queue of disabled and closed accounts whose units ticks give to others. Since state version 4.
+//! The queue of disabled and closed accounts whose units ticks give to others.
 
 use minicbor::{Decode, Encode};
 

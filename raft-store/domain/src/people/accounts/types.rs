@@ -80,14 +80,13 @@ pub struct Account {
     #[n(8)]
     pub disabled_at: Option<Timestamp>,
     /// When its owner first proved to read mail at the address that it had. Absent if no link has proven the current
-    /// one. Since state version 3, like the next one.
+    /// one.
     #[n(9)]
     pub email_verified_at: Option<Timestamp>,
     /// When a relay refused the address for good. Only mails that its owner asks for are sent since.
     #[n(10)]
     pub email_refused_at: Option<Timestamp>,
-    /// Its address before the last change. It still works, and no other account can have it. Since state version 3, like
-    /// the next ones.
+    /// Its address before the last change. It still works, and no other account can have it.
     #[n(11)]
     pub former_email: Option<Box<FormerEmail>>,
     /// Since when it has no owner any more. `disabled_at` is set as well.
@@ -106,8 +105,7 @@ pub struct Account {
     #[n(16)]
     pub language: Option<String>,
     /// Whether it was created from an email address alone, and nobody has signed in by mail since. Absent for `false`.
-    /// A guest's `email` is empty until it gives one, and if its owner has disowned the account. Since state version 4,
-    /// like the next one.
+    /// A guest's `email` is empty until it gives one, and if its owner has disowned the account.
     #[n(17)]
     pub guest: Option<bool>,
     /// How often its unconfirmed address was corrected. Absent for never.

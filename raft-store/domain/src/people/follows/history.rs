@@ -1,4 +1,4 @@
-//! When a creator's followers came: their number by day, and the list of them by time. Since state version 4.
+//! When a creator's followers came: their number by day, and the list of them by time.
 
 use minicbor::{Decode, Encode};
 

@@ -14,7 +14,6 @@ pub enum Command {
     Unfollow(#[n(0)] Unfollow),
     #[n(2)]
     Import(#[n(0)] Import),
-    /// Since state version 6.
     #[n(3)]
     ShareEmail(#[n(0)] ShareEmail),
 }

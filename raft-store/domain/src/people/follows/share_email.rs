@@ -1,4 +1,4 @@
-//! A follower's consent that a creator sees their email address. It ends with the follow. Since state version 6.
+//! A follower's consent that a creator sees their email address. It ends with the follow.
 
 use super::{Edge, FOLLOWING_MAX, Follow, Rejection, Reply, ShareEmail, follow, table};
 use crate::foundation::error::ensure;

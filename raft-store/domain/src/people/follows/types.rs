@@ -17,7 +17,7 @@ pub struct Edge {
     /// The log index since when it follows: earlier events are not in its inbox.
     #[n(1)]
     pub index: u64,
-    /// When the follower agreed that the creator sees their email address. Since state version 6.
+    /// When the follower agreed that the creator sees their email address.
     #[n(2)]
     pub email_shared_at: Option<Timestamp>,
 }

@@ -1,4 +1,4 @@
-//! Readable links: the handle of a creator and the slug of a product, as in `/@nora/heron-tee`. Since state version 4.
+//! Readable links: the handle of a creator and the slug of a product, as in `/@nora/heron-tee`.
 //!
 //! A creator gets a handle from its name once it may sell, and can choose another. A product's slug follows its name.
 //! Since state version 6 a drop with a title has a slug too, which follows that title.

@@ -50,7 +50,6 @@ pub(super) struct CurrentSlug {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SlugOwner {
     Product(ProductId),
-    /// Since state version 6.
     Drop(DropId),
 }
 

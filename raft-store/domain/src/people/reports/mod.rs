@@ -1,4 +1,4 @@
-//! Abuse reports: anybody reports content, and an operator decides. Since state version 4.
+//! Abuse reports: anybody reports content, and an operator decides.
 //!
 //! ```text
 //!  Submit ──► open ──Decide──► dismissed ──Decide──► taken down

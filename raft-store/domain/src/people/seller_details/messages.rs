@@ -14,7 +14,7 @@ pub enum Command {
     SetTerms(#[n(0)] SetTerms),
 }
 
-/// Replaces the terms of a creator, for all payments that begin afterwards. Since state version 8.
+/// Replaces the terms of a creator, for all payments that begin afterwards.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct SetTerms {
     #[n(0)]

@@ -1,4 +1,4 @@
-//! Who a creator is as a seller: legal name, address and contact. Since state version 4.
+//! Who a creator is as a seller: legal name, address and contact.
 //!
 //! Drops have a copy. A change reaches those that are not over, and does not alter who sold an order: see `drops::corrections`.
 

@@ -1,4 +1,4 @@
-//! A seller's own terms and return policy. Since state version 8.
+//! A seller's own terms and return policy.
 //!
 //! A version that a payment names stays, also after her account is closed. Any other is deleted when it is replaced.
 //! Its number is never used again, so a buyer who still has it on her screen cannot accept the next one unseen.

@@ -170,7 +170,7 @@ pub enum Rejection {
     /// The applicant has another name than the proposer read.
     #[n(6)]
     Renamed,
-    /// The seller's catalogue has no room for the command. Since state version 10.
+    /// The seller's catalogue has no room for the command.
     #[n(7)]
     OverQuota {
         #[n(0)]

@@ -1,4 +1,4 @@
-//! For how long a network that has never paid may keep the waiters of an item waiting. Since state version 9.
+//! For how long a network that has never paid may keep the waiters of an item waiting.
 //!
 //! Its allowance is 1.4 short offers, which is 14 minutes with the usual hold. So four networks together stay below an hour.
 //! A hold counts by its part of the item's unsold units: a lapse counts in full for a one-off piece, and hardly at all in a

@@ -20,7 +20,7 @@ pub fn user_subdomain(domain: &str) -> Option<&str> {
     Some(&domain[below.rfind('.').map_or(0, |dot| dot + 1)..])
 }
 
-/// [`canonical`], with a user's subdomain at a provider as that user. Since state version 6.
+/// [`canonical`], with a user's subdomain at a provider as that user.
 pub(crate) fn canonical_user(email: &str) -> Vec<u8> {
     let domain = email.rsplit_once('@').map_or("", |(_, domain)| domain).trim_end_matches('.').to_ascii_lowercase();
     let user = user_subdomain(&domain).map(|subdomain| subdomain.replacen('.', "@", 1));

@@ -1,4 +1,4 @@
-//! A network takes at most its share in each hold time, paid or not. Since state version 9.
+//! A network takes at most its share in each hold time, paid or not.
 //!
 //! Paid units go on counting against their network for one hold time. Only a card that is new to the drop frees them at once,
 //! because it is the one thing in a payment that tells a second buyer from a script's second account.

@@ -90,7 +90,7 @@ pub struct MailboxPlace {
     /// Present if it entered the draw.
     #[n(1)]
     pub alias: Option<AliasId>,
-    /// The last long offer to any account of the mailbox. Since state version 9.
+    /// The last long offer to any account of the mailbox.
     #[n(2)]
     pub long_offer: Option<OrderId>,
 }

@@ -12,7 +12,6 @@ pub enum Command {
     Create(#[n(0)] CreateCode),
     #[n(1)]
     End(#[n(0)] EndCode),
-    /// Since state version 10.
     #[n(2)]
     Resume(#[n(0)] ResumeCode),
 }
@@ -102,7 +101,7 @@ pub enum Rejection {
     /// It makes the order free, and the buyer's address is not confirmed.
     #[n(14)]
     EmailNotVerified,
-    /// The uses that are not paid are in other carts. Since state version 10, like the next ones.
+    /// The uses that are not paid are in other carts.
     #[n(15)]
     InCarts,
     /// Its uses are limited, and another unpaid order of the customer has one.

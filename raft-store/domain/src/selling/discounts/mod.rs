@@ -1,4 +1,4 @@
-//! A seller's discount codes, and how often and by whom they were used. Since state version 9.
+//! A seller's discount codes, and how often and by whom they were used.
 //!
 //! | Count | Taken | Released |
 //! |---|---|---|

@@ -8,7 +8,6 @@ use crate::selling::claims::Sources;
 use crate::selling::orders;
 use crate::{AccountId, AliasId, ApplyError, DropId, OrderId, Timestamp};
 
-/// Since state version 3.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Command {
     #[n(0)]
@@ -41,13 +40,13 @@ pub struct Enter {
     pub is_verified: bool,
     #[n(7)]
     pub is_returning: bool,
-    /// The variants to take if `sku` is gone, in order. Since state version 5, like the next one.
+    /// The variants to take if `sku` is gone, in order.
     #[n(8)]
     pub choices: Option<Vec<String>>,
     /// Present if the drop counts them for this account.
     #[n(9)]
     pub sources: Option<Box<Sources>>,
-    /// In place of `sku`, `quantity` and `choices`. Since state version 6.
+    /// In place of `sku`, `quantity` and `choices`.
     #[n(10)]
     pub picks: Option<Box<crate::selling::waitlist::PickRequest>>,
 }
@@ -142,10 +141,10 @@ pub enum Rejection {
     /// Another round of the beacon decides.
     #[n(13)]
     WrongRound,
-    /// Another account with this mailbox has entered. Since state version 4.
+    /// Another account with this mailbox has entered.
     #[n(14)]
     MailboxEntered,
-    /// There are more than [`super::CHOICES_MAX`] choices, or one is named twice. Since state version 5.
+    /// There are more than [`super::CHOICES_MAX`] choices, or one is named twice.
     #[n(15)]
     BadChoices,
 }

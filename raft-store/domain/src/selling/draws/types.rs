@@ -52,10 +52,10 @@ pub struct Draw {
     /// The log index of the entry that fixed the root.
     #[n(11)]
     pub sealed_index: Option<u64>,
-    /// When every unit had been offered, and the other entrants began to be told. Since state version 4.
+    /// When every unit had been offered, and the other entrants began to be told.
     #[n(12)]
     pub results_at: Option<Timestamp>,
-    /// Present if its file lists who was passed over, which earlier draws may not have recorded. Since state version 7.
+    /// Present if its file lists who was passed over, which earlier draws may not have recorded.
     #[n(13)]
     pub lists_exceptions: Option<bool>,
 }
@@ -113,13 +113,13 @@ pub struct Entrant {
     /// Whether the account has bought before.
     #[n(8)]
     pub is_returning: bool,
-    /// The variants that they take if `item` is gone, in order; absent without any. Since state version 5, like the next one.
+    /// The variants that they take if `item` is gone, in order; absent without any.
     #[n(9)]
     pub choices: Option<Vec<u16>>,
     /// In a waiting room: the prices of [`items`](Self::items) when they last entered, in minor units.
     #[n(10)]
     pub prices: Option<Vec<u64>>,
-    /// Present if they have entered with a list of picks. Since state version 6.
+    /// Present if they have entered with a list of picks.
     #[n(11)]
     pub picks: Option<EntrantPicks>,
 }

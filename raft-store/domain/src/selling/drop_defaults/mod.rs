@@ -1,4 +1,4 @@
-//! The terms that a creator's new drops start from: shipping rates, tax and the seller text. Since state version 4.
+//! The terms that a creator's new drops start from: shipping rates, tax and the seller text.
 //!
 //! They are only a template. A drop gets its terms in its `Schedule` command, so later changes do not alter it.
 
@@ -28,13 +28,12 @@ pub struct DropDefaults {
     /// The seller text on receipts.
     #[n(3)]
     pub seller: Option<String>,
-    /// Whether the tax is added to prices. Absent for `false`. Since state version 6.
+    /// Whether the tax is added to prices. Absent for `false`.
     #[n(4)]
     pub tax_added: Option<bool>,
-    /// Since state version 7.
     #[n(5)]
     pub reduced_tax_rate: Option<u32>,
-    /// The ways to pay; absent if the creator has not chosen any. Since state version 7.
+    /// The ways to pay; absent if the creator has not chosen any.
     #[n(6)]
     pub payment_methods: Option<Methods>,
 }

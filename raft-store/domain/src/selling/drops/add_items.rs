@@ -1,4 +1,4 @@
-//! Adding items to a drop. Since state version 5.
+//! Adding items to a drop.
 
 use std::collections::BTreeSet;
 

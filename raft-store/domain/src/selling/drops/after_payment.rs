@@ -1,4 +1,4 @@
-//! The message that only those read who have paid. Since state version 5.
+//! The message that only those read who have paid.
 
 use super::{Drop, DropOptions, Edit, Phase, Reply, early, is_taken_down, table};
 use crate::foundation::transaction::Tx;

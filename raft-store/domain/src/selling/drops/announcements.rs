@@ -1,4 +1,4 @@
-//! Changes that the waiters, entrants or buyers of a drop have yet to be told of. Since state version 6.
+//! Changes that the waiters, entrants or buyers of a drop have yet to be told of.
 //!
 //! A command stores one row, however many people there are. Ticks tell them: see `notifications::continue_announcement`.
 

@@ -1,4 +1,4 @@
-//! Items that go from one unpaid offer to the next, and what their seller can do about it. Since state version 7.
+//! Items that go from one unpaid offer to the next, and what their seller can do about it.
 //!
 //! Such an item is always held, so its quantity cannot be lowered. The seller can take it off sale, which sets its units aside
 //! as they come back, or close its waitlist, which puts them on general sale. Neither touches an open order.

@@ -1,5 +1,4 @@
-//! The index of each creator's drops by stage, so that listing the live ones does not read all that have ended. Since
-//! state version 4.
+//! The index of each creator's drops by stage, so that listing the live ones does not read all that have ended.
 
 use std::collections::BTreeSet;
 

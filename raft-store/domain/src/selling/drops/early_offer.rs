@@ -1,4 +1,4 @@
-//! What an edit of a main drop changes in the offer of its early access. Since state version 6.
+//! What an edit of a main drop changes in the offer of its early access.
 //!
 //! Early access takes a change wherever it had the same value as the main drop, and as far as an edit of its own could
 //! make it. So once it sells, it takes prices, removals, corrections, its presentation and its times to pay, but no other

@@ -1,4 +1,4 @@
-//! Timed editions, which have an end instead of a quantity. Since state version 5.
+//! Timed editions, which have an end instead of a quantity.
 //!
 //! Each variant has the maximum stock. So purchases take their usual path, nothing sells out, nobody joins a waitlist,
 //! and no units move from early access. Clients that do not know timed editions read a very large drop.

@@ -1,5 +1,4 @@
-//! After the opening of a drop with a cart, entrants who have missed a pick choose again before others can buy. Since
-//! state version 6.
+//! After the opening of a drop with a cart, entrants who have missed a pick choose again before others can buy.
 
 use std::ops::Range;
 
@@ -13,7 +12,7 @@ use crate::{AccountId, DropId, Entry, FatalError, Feature, HOUR_MS, MINUTE_MS, T
 
 /// How long what is left after an opening is only for its entrants.
 pub const HEAD_START_MS: u64 = 2 * MINUTE_MS;
-/// The same after a draw, whose entrants are not watching and learn the result by email. Since state version 7.
+/// The same after a draw, whose entrants are not watching and learn the result by email.
 pub const DRAW_HEAD_START_MS: u64 = 6 * HOUR_MS;
 
 /// The places that a draw or a waiting room gives. Waitlists count from 0 or from the end of these, and a hash is

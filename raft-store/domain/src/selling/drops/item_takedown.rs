@@ -1,4 +1,4 @@
-//! What the takedown of a product does to its items in a drop with item terms. Since state version 5.
+//! What the takedown of a product does to its items in a drop with item terms.
 //!
 //! They are marked in the drop's row, and the other items stay on sale. Once all are marked, the drop is taken down too.
 

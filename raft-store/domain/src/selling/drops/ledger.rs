@@ -45,10 +45,10 @@ pub enum ChangeKind {
     /// Marks the order of this account and entry as an offer.
     #[n(4)]
     Offered,
-    /// Added to an existing order. Since state version 5.
+    /// Added to an existing order.
     #[n(5)]
     Held,
-    /// Offered to a waiter, as a part of an existing order. Since state version 6.
+    /// Offered to a waiter, as a part of an existing order.
     #[n(6)]
     OfferedToCart,
 }

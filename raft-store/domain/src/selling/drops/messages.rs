@@ -22,19 +22,14 @@ pub enum Command {
     End(#[n(0)] ChangeStatus),
     #[n(6)]
     Cancel(#[n(0)] ChangeStatus),
-    /// Since state version 3.
     #[n(7)]
     Delay(#[n(0)] Delay),
-    /// Since state version 3.
     #[n(8)]
     Withdraw(#[n(0)] Withdraw),
-    /// Since state version 5.
     #[n(9)]
     AddItems(#[n(0)] AddItems),
-    /// Since state version 7.
     #[n(14)]
     SetFresh(#[n(0)] SetFresh),
-    /// Since state version 8.
     #[n(15)]
     Save(#[n(0)] Save),
 }
@@ -99,30 +94,25 @@ pub struct Schedule {
     /// `LowStock` is emitted once when this many or fewer units are left; 0: never.
     #[n(8)]
     pub low_stock_threshold: u64,
-    /// The time zone in which its times are planned. Since state version 3.
+    /// The time zone in which its times are planned.
     #[n(9)]
     pub time_zone: Option<String>,
-    /// Since state version 3.
     #[n(10)]
     pub terms: Option<NewTerms>,
     #[cbor(n(11), with = "super::options::encoding", has_nil)]
     pub options: DropOptions,
-    /// Without the last two fields. Since state version 3.
+    /// Without the last two fields.
     #[n(12)]
     pub draw: Option<Box<DrawTerms>>,
-    /// Since state version 4.
     #[n(13)]
     pub seller_terms: Option<Box<crate::books::connect::SellerTerms>>,
-    /// Makes it the early access of that drop. Since state version 4.
+    /// Makes it the early access of that drop.
     #[n(14)]
     pub main_drop_id: Option<DropId>,
-    /// Since state version 6.
     #[n(15)]
     pub units_from: Option<Box<super::UnitsFrom>>,
-    /// Since state version 7.
     #[n(18)]
     pub repeats: Option<Box<super::Repeat>>,
-    /// Since state version 7.
     #[n(16)]
     pub shelf: Option<Box<super::ShelfUse>>,
 }
@@ -146,10 +136,9 @@ pub struct NewTerms {
     pub code: Option<[u8; 16]>,
     #[n(6)]
     pub followers_since: Option<Timestamp>,
-    /// `false` removes it. Since state version 4.
+    /// `false` removes it.
     #[n(7)]
     pub per_card: Option<bool>,
-    /// Since state version 7.
     #[n(8)]
     pub reduced_tax_rate: Option<NewValue<u32>>,
 }
@@ -189,24 +178,22 @@ pub struct Edit {
     /// The version that the caller read, for optimistic concurrency control.
     #[n(8)]
     pub expected_version: Option<u64>,
-    /// The time zone in which its times are planned. Since state version 3.
+    /// The time zone in which its times are planned.
     #[n(9)]
     pub time_zone: Option<String>,
-    /// Since state version 3.
     #[n(10)]
     pub terms: Option<NewTerms>,
     #[cbor(n(11), with = "super::options::encoding", has_nil)]
     pub options: DropOptions,
-    /// For a free drop that gets a price or postage. Since state version 4.
+    /// For a free drop that gets a price or postage.
     #[n(12)]
     pub seller_terms: Option<Box<crate::books::connect::SellerTerms>>,
-    /// Only once the drop has opened. Since state version 6.
+    /// Only once the drop has opened.
     #[n(13)]
     pub changes: Option<Vec<super::ItemChange>>,
-    /// A new closing of its draw, with the beacon round that follows from it. Since state version 7.
+    /// A new closing of its draw, with the beacon round that follows from it.
     #[n(14)]
     pub draw: Option<Box<DrawTerms>>,
-    /// Since state version 7.
     #[n(16)]
     pub shelf: Option<Box<super::ShelfUse>>,
 }
@@ -226,10 +213,9 @@ pub struct AddItems {
     /// For a free drop that gets an item with a price.
     #[n(4)]
     pub seller_terms: Option<Box<crate::books::connect::SellerTerms>>,
-    /// Of the items that the drop has. With them, `items` may be empty. Since state version 6.
+    /// Of the items that the drop has. With them, `items` may be empty.
     #[n(5)]
     pub changes: Option<Vec<super::ItemChange>>,
-    /// Since state version 7.
     #[n(6)]
     pub shelf: Option<Box<super::ShelfUse>>,
 }
@@ -404,14 +390,14 @@ pub enum Rejection {
     /// Start, closing, beacon and end do not follow each other, or the beacon comes too late.
     #[n(17)]
     BadDraw,
-    /// An operator has taken down the drop, its product or its creator. Since state version 4.
+    /// An operator has taken down the drop, its product or its creator.
     #[n(18)]
     TakenDown,
-    /// Early access and its main drop would not fit together. Since state version 4.
+    /// Early access and its main drop would not fit together.
     #[n(19)]
     BadEarlyAccess,
     /// A timed edition needs an end, and has no draw or low-stock threshold. A drop that stops being one needs new
-    /// stock. Since state version 5, like the next two.
+    /// stock.
     #[n(20)]
     BadEdition,
     /// A timed edition has no quantity that could be raised or lowered.
@@ -426,17 +412,16 @@ pub enum Rejection {
     /// Pickup or its place would change after the opening, or differ from that of the main drop.
     #[n(24)]
     PickupFixed,
-    /// The edit removes a pickup time that has orders, and leaves none that is not over. Since state version 6.
+    /// The edit removes a pickup time that has orders, and leaves none that is not over.
     #[n(45)]
     NoSlotLeft,
-    /// The drop has no draw, or its entries have closed. Since state version 7, like the next one.
+    /// The drop has no draw, or its entries have closed.
     #[n(46)]
     DrawFixed,
     /// The new closing of a draw is less than an hour away.
     #[n(47)]
     DrawTooSoon,
     /// The product of the item at this index in the command does not exist, is retired, or belongs to another creator.
-    /// Since state version 5, like the next ones.
     #[n(25)]
     ItemProduct {
         #[n(0)]
@@ -472,7 +457,7 @@ pub enum Rejection {
     /// People are in the waiting room, and the edit would cost them their place or their choices.
     #[n(31)]
     HasEntrants,
-    /// Units cannot come from that drop, or not for these items. Since state version 6, like the next two.
+    /// Units cannot come from that drop, or not for these items.
     #[n(32)]
     BadSource,
     /// The drop that units would come from has fewer left.
@@ -492,7 +477,7 @@ pub enum Rejection {
         #[n(0)]
         item: u16,
     },
-    /// One of the changes of items cannot be made, so none is. Since state version 6.
+    /// One of the changes of items cannot be made, so none is.
     #[n(40)]
     ItemChange {
         #[n(0)]
@@ -500,7 +485,7 @@ pub enum Rejection {
         #[n(1)]
         refusal: super::ChangeRefusal,
     },
-    /// The series has this run already. Since state version 7, like the next one.
+    /// The series has this run already.
     #[n(60)]
     RunExists {
         #[n(0)]
@@ -509,7 +494,7 @@ pub enum Rejection {
     /// The repeated drop is not one of the creator's, or one of the two drops is early access.
     #[n(61)]
     BadRepeat,
-    /// A corrected item is also in this drop, which has no reduced rate for it. Since state version 8.
+    /// A corrected item is also in this drop, which has no reduced rate for it.
     #[n(62)]
     NoReducedRateIn {
         #[n(0)]
@@ -604,7 +589,7 @@ pub enum Event {
         /// The new start, if it was changed.
         #[n(2)]
         starts_at: Option<Timestamp>,
-        /// Since state version 3, like the fields after it. Each is the new value, if it was changed.
+        /// Each is the new value, if it was changed.
         #[n(3)]
         ends_at: Option<Timestamp>,
         #[n(4)]
@@ -614,7 +599,7 @@ pub enum Event {
         /// The variants whose units were withdrawn, added before a draw or moved from early access, as they are now.
         #[n(6)]
         items: Option<Vec<Item>>,
-        /// When the entries of its draw now close. Since state version 7.
+        /// When the entries of its draw now close.
         #[n(7)]
         draw_at: Option<Timestamp>,
     },

@@ -1,4 +1,4 @@
-//! A new drop takes units from another one, in the entry that schedules it. Since state version 6.
+//! A new drop takes units from another one, in the entry that schedules it.
 //!
 //! Early access takes them from its main drop. Any other drop takes them from one that is over, together with what is
 //! left in the early access of that one. The ledger of the source shows the move as `SetAside`, which released verifiers

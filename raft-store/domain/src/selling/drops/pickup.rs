@@ -1,4 +1,4 @@
-//! Where and when the orders of a drop can be picked up. Since state version 5.
+//! Where and when the orders of a drop can be picked up.
 
 use minicbor::{Decode, Encode};
 
@@ -22,7 +22,7 @@ pub struct PickupTerms {
     /// Earliest first. No two have the same start.
     #[n(1)]
     pub slots: Vec<Slot>,
-    /// How many orders each slot takes, in the order of the slots. Absent if all take any number. Since state version 6.
+    /// How many orders each slot takes, in the order of the slots. Absent if all take any number.
     #[n(2)]
     pub capacities: Option<Vec<Option<u32>>>,
 }
@@ -34,7 +34,7 @@ pub struct Slot {
     #[n(1)]
     pub ends_at: Timestamp,
     /// A stored slot has it only if it differs from the start: see [`Slot::id()`]. In an edit it names the slot that gets
-    /// these times. Since state version 7.
+    /// these times.
     #[n(2)]
     pub id: Option<u64>,
 }

@@ -1,4 +1,4 @@
-//! A drop's own price, which can be corrected until the drop opens. Since state version 5. For later, see `change_items`.
+//! A drop's own price, which can be corrected until the drop opens. For later, see `change_items`.
 
 use std::collections::BTreeMap;
 

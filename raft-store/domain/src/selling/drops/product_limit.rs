@@ -1,4 +1,4 @@
-//! The limit per customer of one product in a drop. Since state version 5.
+//! The limit per customer of one product in a drop.
 //!
 //! Units are counted for the items that have a limit, which cannot change once the drop has opened. Early access and
 //! its main drop share the counts, and each compares them with its own limit. Since state version 6 that of early

@@ -1,4 +1,4 @@
-//! Waiting rooms, and whose holds count against their source. Since state version 5.
+//! Waiting rooms, and whose holds count against their source.
 //!
 //! The `draws` module keeps the entrants of a room, the `waitlist` module their order, and `claims` the shares.
 

@@ -1,4 +1,4 @@
-//! What the `shelf` module reads from drops and does to them. Since state version 7.
+//! What the `shelf` module reads from drops and does to them.
 //!
 //! Ledgers show units that leave as `SetAside` and those that arrive as `Restocked`, which released verifiers can check.
 
@@ -27,8 +27,7 @@ pub struct ShelfUse {
     /// The items whose price becomes their product's although the command does not change it, as for a new item.
     #[n(3)]
     pub corrected_skus: Vec<String>,
-    /// The items that get what the shelf lacks from the creator's other open drops. Since state version 8, like the next
-    /// ones.
+    /// The items that get what the shelf lacks from the creator's other open drops.
     #[n(4)]
     pub takeover_skus: Option<Vec<String>>,
     /// The products that are made fresh.
@@ -36,8 +35,7 @@ pub struct ShelfUse {
     pub fresh_products: Option<Vec<ProductId>>,
     #[n(6)]
     pub renamed: Option<Vec<RenamedVariant>>,
-    /// Those of `takeover_skus` whose units stay where they are until the drop first takes picks or orders. Since state
-    /// version 9.
+    /// Those of `takeover_skus` whose units stay where they are until the drop first takes picks or orders.
     #[n(7)]
     pub awaited_skus: Option<Vec<String>>,
 }

@@ -1,4 +1,4 @@
-//! The items of a main drop whose stock says more than the seller has put into it. Since state version 9.
+//! The items of a main drop whose stock says more than the seller has put into it.
 //!
 //! A planned drop lists the units that it *awaits*, while they still sell in other drops or lie on the shelf. The `shelf`
 //! module ends the wait before the drop takes a pick or an order, so no buyer ever gets an awaited unit.

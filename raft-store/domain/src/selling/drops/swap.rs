@@ -1,4 +1,4 @@
-//! The stock's part in a swap: sold units of one item are exchanged for available ones of another. Since state version 6.
+//! The stock's part in a swap: sold units of one item are exchanged for available ones of another.
 
 use super::hold::{raise_alerts_after_offers, reset_stock_alerts};
 use super::{

@@ -120,15 +120,15 @@ pub struct Drop {
     /// reserved for the waitlist.
     #[n(14)]
     pub waitlisted_items: Option<Vec<u16>>,
-    /// The time zone in which its times were planned, for example `Europe/Berlin`. Since state version 3.
+    /// The time zone in which its times were planned, for example `Europe/Berlin`.
     #[n(15)]
     pub time_zone: Option<String>,
-    /// Since state version 3. Boxed: most drops have none.
+    /// Boxed: most drops have none.
     #[n(16)]
     pub terms: Option<Box<SaleTerms>>,
     #[cbor(n(17), with = "super::options::encoding", has_nil)]
     pub options: DropOptions,
-    /// Whether its stock ledger has been kept from the beginning. Since state version 3, like the next ones.
+    /// Whether its stock ledger has been kept from the beginning.
     #[n(18)]
     pub has_ledger: Option<bool>,
     /// Units that the creator has set aside.
@@ -136,19 +136,19 @@ pub struct Drop {
     pub set_aside: Option<u64>,
     #[n(20)]
     pub draw: Option<Box<DrawTerms>>,
-    /// The account and fee rate when it was scheduled. Since state version 4.
+    /// The account and fee rate when it was scheduled.
     #[n(21)]
     pub settlement: Option<Box<super::Settlement>>,
-    /// A copy of the creator's details, which follows them until the drop is over. Since state version 4.
+    /// A copy of the creator's details, which follows them until the drop is over.
     #[n(22)]
     pub seller_details: Option<Box<SellerDetails>>,
-    /// Present while it is taken down: itself, or with its product or its creator. Since state version 4.
+    /// Present while it is taken down: itself, or with its product or its creator.
     #[n(23)]
     pub takedown: Option<TakedownMark>,
-    /// Until when some account has to wait after unpaid holds. Since state version 4.
+    /// Until when some account has to wait after unpaid holds.
     #[n(24)]
     pub waits_end_at: Option<Timestamp>,
-    /// The drop for which this one is the early access. Since state version 4, like the next two.
+    /// The drop for which this one is the early access.
     #[n(25)]
     pub main_drop_id: Option<DropId>,
     /// The early access of this drop.
@@ -157,10 +157,10 @@ pub struct Drop {
     /// Units that have moved from this drop to its main drop; since state version 6 also to its early access or a rerun.
     #[n(27)]
     pub moved_units: Option<u64>,
-    /// When it was first live, if it has a waiting room. Since state version 5.
+    /// When it was first live, if it has a waiting room.
     #[n(28)]
     pub room_closed_at: Option<Timestamp>,
-    /// Present while only entrants can buy. Since state version 6, like the next ones.
+    /// Present while only entrants can buy.
     #[n(29)]
     pub head_start: Option<super::HeadStart>,
     /// The units that parked entrants wait for, ordered by item; absent without any. Latecomers cannot have them.
@@ -180,20 +180,18 @@ pub struct Drop {
     /// item of both, and early access ends when entries to a draw open.
     #[n(34)]
     pub has_main_units: Option<bool>,
-    /// Since state version 7.
     #[n(35)]
     pub blocked_items: Option<Box<super::BlockedItems>>,
-    /// Read it through [`Drop::as_run`]. Since state version 7.
+    /// Read it through [`Drop::as_run`].
     #[n(38)]
     pub run: Option<Box<super::Run>>,
-    /// Present once its rates or its seller were corrected: see [`Drop::uncorrected_terms`]. Since state version 7.
+    /// Present once its rates or its seller were corrected: see [`Drop::uncorrected_terms`].
     #[n(39)]
     pub terms_at_opening: Option<Box<super::OpeningTerms>>,
     /// The value of `set_aside` at a restore that may have lost sales of this drop. Present until the drop is resumed.
-    /// Since state version 7.
     #[n(40)]
     pub set_aside_at_restore: Option<u64>,
-    /// Only for a main drop. Since state version 9.
+    /// Only for a main drop.
     #[n(41)]
     pub shelf_marks: Option<Box<super::ShelfMarks>>,
     /// The SKUs of products and variants, by the keys of the items that sell them; absent without any. It is a copy that
@@ -278,10 +276,10 @@ pub struct SaleTerms {
     /// Who has followed the creator since then may order, too.
     #[n(7)]
     pub followers_since: Option<Timestamp>,
-    /// Whether the limit also applies per card: see [`Drop::is_protected`]. Absent for `false`. Since state version 4.
+    /// Whether the limit also applies per card: see [`Drop::is_protected`]. Absent for `false`.
     #[n(8)]
     pub per_card: Option<bool>,
-    /// For reduced items, where `tax_rate` applies to the others. Since state version 7, like the next one.
+    /// For reduced items, where `tax_rate` applies to the others.
     #[n(9)]
     pub reduced_tax_rate: Option<u32>,
     /// The postage from which [surcharges](SaleTerms::surcharge) are measured. Absent for that of the cheapest destination.

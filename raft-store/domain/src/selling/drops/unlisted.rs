@@ -1,4 +1,4 @@
-//! Drops that only those find who have their link. Since state version 9.
+//! Drops that only those find who have their link.
 //!
 //! The id of such a drop is all that protects it, so nothing that others can read may contain that id.
 

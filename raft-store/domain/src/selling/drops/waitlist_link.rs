@@ -106,7 +106,7 @@ pub(super) fn reconsider_after_edit(tx: &mut Tx, entry: &Entry, before: &Drop, d
     Ok(())
 }
 
-/// A buyer whose picks are looked at again after the command. Since state version 6.
+/// A buyer whose picks are looked at again after the command.
 pub(crate) struct Review {
     pub drop_id: DropId,
     pub account_id: AccountId,

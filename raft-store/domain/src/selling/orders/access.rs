@@ -85,7 +85,7 @@ pub(super) fn unlock(tx: &mut Tx, command: Unlock) -> Result<Reply, ApplyError> 
     Ok(Reply::Unlocked)
 }
 
-/// Lets the account that takes over a guest's cart or place use the code that the guest has given. Since state version 9.
+/// Lets the account that takes over a guest's cart or place use the code that the guest has given.
 pub(crate) fn pass_code_on(tx: &mut Tx, drop: &Drop, guest: AccountId, account: AccountId) -> Result<(), FatalError> {
     let Some(code) = drop.terms.as_ref().and_then(|terms| terms.code) else { return Ok(()) };
     if tx.has(Feature::GuestPlaces) && has_unlocked(tx, drop.id, guest, code)? {

@@ -1,5 +1,4 @@
-//! What an order was before the seller first moved it or swapped its units, so that its receipt never changes. Since state
-//! version 7.
+//! What an order was before the seller first moved it or swapped its units, so that its receipt never changes.
 
 use minicbor::{Decode, Encode};
 

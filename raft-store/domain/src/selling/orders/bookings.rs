@@ -1,5 +1,5 @@
-//! The rows that follow from the slot of an order: its booking, which capacities count, and its reminder. Since state
-//! version 6. An order from before has no booking until it changes or its drop gets a capacity.
+//! The rows that follow from the slot of an order: its booking, which capacities count, and its reminder. An order from
+//! before has no booking until it changes or its drop gets a capacity.
 
 use super::{Order, Status, table};
 use crate::foundation::transaction::Tx;

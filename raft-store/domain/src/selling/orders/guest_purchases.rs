@@ -1,4 +1,4 @@
-//! A purchase that a guest has made with a wrong address moves to the account of the right one. Since state version 9.
+//! A purchase that a guest has made with a wrong address moves to the account of the right one.
 
 use super::guest_carts::{change_buyer, order_to_take_over};
 use super::{Order, Rejection, Reply, Status, TakeOver, discount, parcel};

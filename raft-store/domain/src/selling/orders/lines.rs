@@ -74,7 +74,6 @@ pub struct StoredLine {
     pub restocked_units: Option<u32>,
     #[n(6)]
     pub withdrawn_units: Option<u32>,
-    /// Since state version 6, like the next one.
     #[n(7)]
     pub delivered_units: Option<u32>,
     /// Whether its item needs no shipping. Absent for `false`.

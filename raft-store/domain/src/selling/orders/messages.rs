@@ -13,23 +13,18 @@ use crate::{AccountId, DropId, Money, OrderId, Timestamp};
 pub enum Command {
     #[n(0)]
     Place(#[n(0)] PlaceOrder),
-    /// Since state version 3.
     #[n(7)]
     Unlock(#[n(0)] Unlock),
-    /// Since state version 5, like the next one.
     #[n(8)]
     SetLine(#[n(0)] SetLine),
     #[n(9)]
     LeaveParcel(#[n(0)] LeaveParcel),
-    /// Since state version 6.
     #[n(10)]
     SetMetadata(#[n(0)] SetMetadata),
-    /// Since state version 8, like the next one.
     #[n(11)]
     PlaceAsGuest(#[n(0)] Box<PlaceAsGuest>),
     #[n(12)]
     TakeOver(#[n(0)] TakeOver),
-    /// Since state version 9.
     #[n(13)]
     SetDiscountCode(#[n(0)] SetDiscountCode),
 }
@@ -48,10 +43,9 @@ pub struct PlaceOrder {
     pub sku: Option<String>,
     #[n(4)]
     pub quantity: u32,
-    /// Present if the drop counts them for this buyer. Since state version 5.
+    /// Present if the drop counts them for this buyer.
     #[n(5)]
     pub sources: Option<Box<Sources>>,
-    /// Since state version 6.
     #[n(6)]
     pub metadata: Option<Box<Metadata>>,
 }
@@ -76,7 +70,7 @@ pub struct TakeOver {
     pub guest_id: AccountId,
     #[n(2)]
     pub account_id: AccountId,
-    /// Absent for an unpaid order whose browser has signed in to the account. Since state version 9.
+    /// Absent for an unpaid order whose browser has signed in to the account.
     #[n(3)]
     pub kind: Option<TakeOverKind>,
 }
@@ -142,7 +136,7 @@ pub struct SetDiscountCode {
     /// Absent to remove the code.
     #[n(2)]
     pub word: Option<String>,
-    /// Whether the order keeps a code that does not apply. Since state version 10, like the next one.
+    /// Whether the order keeps a code that does not apply.
     #[n(3)]
     pub is_kept: Option<bool>,
     /// From [`networks`](crate::selling::discounts::networks). Absent if the buyer's network is not limited.
@@ -179,10 +173,9 @@ pub enum Reply {
     Placed(#[n(0)] Order),
     #[n(7)]
     Unlocked,
-    /// Also if nothing had to be changed. Since state version 5.
+    /// Also if nothing had to be changed.
     #[n(8)]
     Changed(#[n(0)] Order),
-    /// Since state version 8, like the next one.
     #[n(9)]
     PlacedAsGuest(#[n(0)] GuestHold),
     #[n(10)]
@@ -249,19 +242,19 @@ pub enum Rejection {
     /// The drop has another code, or none.
     #[n(18)]
     WrongCode,
-    /// The limit would be exceeded by all accounts with the buyer's mailbox together. Since state version 4.
+    /// The limit would be exceeded by all accounts with the buyer's mailbox together.
     #[n(19)]
     MailboxLimitReached {
         #[n(0)]
         limit: u32,
     },
-    /// The account has let holds of the sold-out drop end unpaid. Since state version 4.
+    /// The account has let holds of the sold-out drop end unpaid.
     #[n(20)]
     MustWait {
         #[n(0)]
         wait_ms: u64,
     },
-    /// The item's product is taken down. Since state version 5, like the next ones.
+    /// The item's product is taken down.
     #[n(21)]
     ItemUnavailable,
     /// The limit of the item's product would be exceeded.
@@ -306,13 +299,13 @@ pub enum Rejection {
         #[n(0)]
         limit: u32,
     },
-    /// What is left is only for the entrants of the drop's waiting room or draw. Since state version 6.
+    /// What is left is only for the entrants of the drop's waiting room or draw.
     #[n(33)]
     EntrantsFirst {
         #[n(0)]
         wait_ms: u64,
     },
-    /// The order's metadata would exceed a limit. Since state version 6, like the next ones.
+    /// The order's metadata would exceed a limit.
     #[n(34)]
     BadMetadata,
     /// The buyer's account is closed, so the order has no metadata.
@@ -321,10 +314,10 @@ pub enum Rejection {
     /// The item can only be picked up, and the drop's last pickup time is over.
     #[n(36)]
     NoPickupTime,
-    /// The postage depends on whether the running payment of another order in the parcel succeeds. Since state version 7.
+    /// The postage depends on whether the running payment of another order in the parcel succeeds.
     #[n(45)]
     ParcelBusy,
-    /// A guest has to give an email address before it pays. Since state version 8.
+    /// A guest has to give an email address before it pays.
     #[n(46)]
     EmailMissing,
     /// The order was paid outside the shop after its hold had ended, and cannot have its units any more.
@@ -377,7 +370,7 @@ pub enum Event {
     /// The buyer took the withdrawal notice back.
     #[n(10)]
     WithdrawalRevoked(#[n(0)] OrderSummary),
-    /// The seller has corrected a shipment. Since state version 4, like the next two.
+    /// The seller has corrected a shipment.
     #[n(11)]
     ShipmentCorrected(#[n(0)] OrderSummary),
     /// The seller has removed a shipment that was recorded by mistake.
@@ -387,13 +380,13 @@ pub enum Event {
     #[n(13)]
     AddressCorrected(#[n(0)] OrderSummary),
     /// A line or the code of the reserved order was added, changed or removed, an outage has extended the hold, or an
-    /// account has taken the order over. Since state version 5.
+    /// account has taken the order over.
     #[n(14)]
     Changed(#[n(0)] OrderSummary),
-    /// The seller has swapped units of the paid order for another item. Since state version 6.
+    /// The seller has swapped units of the paid order for another item.
     #[n(18)]
     Swapped(#[n(0)] OrderSummary),
-    /// The buyer, the seller or a change of the drop has given the order another pickup time. Since state version 6.
+    /// The buyer, the seller or a change of the drop has given the order another pickup time.
     #[n(19)]
     PickupMoved(#[n(0)] OrderSummary),
     /// The buyer disputes the charge at their bank. An unshipped order is on hold until that is decided.

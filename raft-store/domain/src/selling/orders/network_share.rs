@@ -1,5 +1,4 @@
 //! What an order tells the counts of its network: how it was paid, or for how long it has kept others waiting in vain.
-//! Since state version 9.
 
 use super::{Order, table};
 use crate::foundation::transaction::Tx;

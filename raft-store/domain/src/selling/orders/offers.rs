@@ -19,7 +19,7 @@ pub(crate) struct WaitlistOffer {
     /// When a new order expires.
     pub expires_at: Timestamp,
     pub sources: Option<Sources>,
-    /// The reserved order that the units join. Since state version 6.
+    /// The reserved order that the units join.
     pub cart: Option<Order>,
 }
 

@@ -1,4 +1,4 @@
-//! The order's part in a swap: units move from one line to another. Since state version 6.
+//! The order's part in a swap: units move from one line to another.
 
 use super::{Order, StoredLine};
 use crate::ProductId;

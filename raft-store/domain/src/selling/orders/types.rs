@@ -81,7 +81,7 @@ pub struct Order {
     /// When the hold ends since a payment was started, or an outage has extended it.
     #[n(12)]
     pub extended_to: Option<Timestamp>,
-    /// Present if it needs a parcel. Since state version 3.
+    /// Present if it needs a parcel.
     #[n(13)]
     pub shipping: Option<Box<Shipping>>,
     /// Units that were refunded while the order stayed confirmed.
@@ -90,16 +90,16 @@ pub struct Order {
     /// Those of them that are for sale again.
     #[n(15)]
     pub restocked_units: Option<u32>,
-    /// Its mailbox and its card, while its units count against them. Never sent to clients. Since state version 4.
+    /// Its mailbox and its card, while its units count against them. Never sent to clients.
     #[n(16)]
     pub claims: Option<Box<Claims>>,
-    /// When a withdrawal notice was received, unless the buyer revoked it. Since state version 4.
+    /// When a withdrawal notice was received, unless the buyer revoked it.
     #[n(17)]
     pub withdrawn_at: Option<Timestamp>,
-    /// Present if it is picked up, and then `shipping` is absent. Since state version 5.
+    /// Present if it is picked up, and then `shipping` is absent.
     #[n(18)]
     pub pickup: Option<Box<Pickup>>,
-    /// The lines after the first; absent without any. Since state version 5, like the next ones.
+    /// The lines after the first; absent without any.
     #[n(19)]
     pub more_lines: Option<Vec<StoredLine>>,
     /// The units that a withdrawal notice names, if it is not for the whole order.
@@ -111,27 +111,27 @@ pub struct Order {
     /// What it counts against until its hold ends. Never sent to clients.
     #[n(22)]
     pub unpaid: Option<Box<super::Unpaid>>,
-    /// The units that were shipped or collected. Since state version 6, like the next one.
+    /// The units that were shipped or collected.
     #[n(23)]
     pub delivered_units: Option<u32>,
     /// Whether the item needs no shipping. Absent for `false`.
     #[n(24)]
     pub no_shipping: Option<Unshipped>,
     /// The rate of the tax that is added to its units and its postage, in thousandths of a percent. Absent if prices include
-    /// the tax, if the rate is 0, and while the address is missing. Since state version 6. Beside a stored bill it is the
+    /// the tax, if the rate is 0, and while the address is missing. Beside a stored bill it is the
     /// highest rate that was charged.
     #[n(25)]
     pub added_tax_rate: Option<u32>,
-    /// Absent without any key. Since state version 6.
+    /// Absent without any key.
     #[n(26)]
     pub metadata: Option<Box<Metadata>>,
-    /// Read it through [`Order::bill`]. Since state version 7.
+    /// Read it through [`Order::bill`].
     #[n(27)]
     pub stored_bill: Option<Box<Bill>>,
-    /// The guest that has placed it, if an account has taken it over. Since state version 8.
+    /// The guest that has placed it, if an account has taken it over.
     #[n(28)]
     pub placed_by: Option<Box<AccountId>>,
-    /// An order with a code always stores its bill. Since state version 9.
+    /// An order with a code always stores its bill.
     #[n(29)]
     pub discount: Option<Box<AppliedCode>>,
     #[n(31)]
@@ -146,7 +146,7 @@ pub struct Pickup {
     pub slot: Option<Slot>,
     #[n(1)]
     pub collected_at: Option<Timestamp>,
-    /// When the seller stopped waiting for the buyer. Its units stay sold, and its money stays paid. Since state version 6.
+    /// When the seller stopped waiting for the buyer. Its units stay sold, and its money stays paid.
     #[n(2)]
     pub no_show_at: Option<Timestamp>,
 }
@@ -163,14 +163,14 @@ pub struct Shipping {
     /// When the first parcel was sent.
     #[n(2)]
     pub shipped_at: Option<Timestamp>,
-    /// The buyer's earlier order whose parcel this one joins, at the rate for further units. Since state version 5.
+    /// The buyer's earlier order whose parcel this one joins, at the rate for further units.
     #[n(3)]
     pub ships_with: Option<OrderId>,
     /// The orders whose `ships_with` is this one, also unpaid ones; absent without any. Only state versions 5 and 6
     /// keep it up to date: read [`Parcel`](super::Parcel).
     #[n(4)]
     pub joined_by: Option<Vec<OrderId>>,
-    /// Present if the drop's rates or the tax report depend on it. Since state version 6.
+    /// Present if the drop's rates or the tax report depend on it.
     #[n(5)]
     pub region: Option<Region>,
 }

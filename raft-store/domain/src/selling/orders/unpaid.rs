@@ -1,4 +1,4 @@
-//! What an order counts against until it is paid: its sources, and its buyer's drops of one creator. Since state version 5.
+//! What an order counts against until it is paid: its sources, and its buyer's drops of one creator.
 //!
 //! A drop's limit bounds what a buyer holds in it. A creator who opens twenty drops at once needs a bound on the drops, too.
 
@@ -23,22 +23,22 @@ pub struct Unpaid {
     /// Whether it counts for [`UNPAID_DROPS_MAX`].
     #[n(1)]
     pub is_of_limited_drop: bool,
-    /// A sold-out item that was removed in the second half of the hold. Since state version 6.
+    /// A sold-out item that was removed in the second half of the hold.
     #[n(2)]
     pub removed_late: Option<u16>,
-    /// Present if somebody other than the buyer has cancelled the order. Since state version 6.
+    /// Present if somebody other than the buyer has cancelled the order.
     #[n(3)]
     pub is_excused: Option<bool>,
-    /// Present if a waitlist has offered any of its units, in a drop with pickup. Since state version 6.
+    /// Present if a waitlist has offered any of its units, in a drop with pickup.
     #[n(4)]
     pub is_offer: Option<bool>,
-    /// What it has added to the [delay](claims::SourceUsage::delay) of its sources so far. Since state version 7.
+    /// What it has added to the [delay](claims::SourceUsage::delay) of its sources so far.
     #[n(5)]
     pub delay: Option<u64>,
-    /// Present once an outage has interrupted the hold. Since state version 8.
+    /// Present once an outage has interrupted the hold.
     #[n(6)]
     pub returned_time: Option<ReturnedTime>,
-    /// Present while it is being paid with a card, if it counts against a network. Since state version 9.
+    /// Present while it is being paid with a card, if it counts against a network.
     #[n(7)]
     pub card: Option<PayingCard>,
     /// Present once the seller has extended the hold for her own checkout.

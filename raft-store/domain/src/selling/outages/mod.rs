@@ -1,4 +1,4 @@
-//! An outage uses up nobody's time: afterwards a hold has as long left as it had before. Since state version 8.
+//! An outage uses up nobody's time: afterwards a hold has as long left as it had before.
 //!
 //! While a deadline is near, the leader keeps the log moving ([`needs_pulse`]). A silent log then means that nobody could
 //! pay, whatever the cause. The leader marks the entry that ends the silence, since only it can tell that from a jump of its

@@ -1,4 +1,4 @@
-//! Saving a drop, together with what follows for its products and the seller's other drops. Since state version 8.
+//! Saving a drop, together with what follows for its products and the seller's other drops.
 //!
 //! A rejected command writes nothing, so a [`Save`] is whole as long as none of its steps flushes.
 

@@ -1,4 +1,4 @@
-//! What each buyer has ordered from a creator. Since state version 6.
+//! What each buyer has ordered from a creator.
 //!
 //! An order is counted here together with its [items](super::items), so both share one backfill.
 

@@ -1,4 +1,4 @@
-//! The sales of a drop by item. Since state version 6.
+//! The sales of a drop by item.
 
 use minicbor::{Decode, Encode};
 

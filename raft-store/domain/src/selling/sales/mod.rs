@@ -1,5 +1,5 @@
 //! Paid orders by creator and by drop: lists by status, their lengths, sums by day, item and customer, and the
-//! order of their last changes. Since state version 4.
+//! order of their last changes.
 //!
 //! All rows are derived from orders and payments, and have no names or addresses. Commands only note which paid orders they
 //! have changed, and [`update`] writes the rows once, at the end of the log entry. An unpaid order has none.

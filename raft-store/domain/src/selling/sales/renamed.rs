@@ -1,5 +1,5 @@
 //! Marks the orders of a drop as changed when it gets another title or pickup place, which they show. The entry that does
-//! so marks the newest ones, and ticks mark the others. Since state version 6.
+//! so marks the newest ones, and ticks mark the others.
 
 use super::buyers::ORDERS_AT_ONCE;
 use crate::foundation::transaction::Tx;

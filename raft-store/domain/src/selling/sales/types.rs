@@ -97,15 +97,14 @@ pub struct Sale {
     /// Present if it was ordered in an early access.
     #[n(8)]
     pub main_drop_id: Option<DropId>,
-    /// The start of its slot, if it is picked up and not refunded in full. Since state version 5.
+    /// The start of its slot, if it is picked up and not refunded in full.
     #[n(9)]
     pub pickup_at: Option<Timestamp>,
     /// What it adds to the sales of its items. Absent until it was counted there and for its customer.
-    /// Since state version 6.
     #[n(10)]
     pub items: Option<Vec<super::ItemSales>>,
     /// Present once `days` are the sums of its rows in the journal, and count in the sums of months. Before that they are
-    /// UTC days. Since state version 7.
+    /// UTC days.
     #[n(11)]
     pub is_in_journal: Option<bool>,
 }

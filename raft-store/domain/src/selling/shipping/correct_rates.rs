@@ -1,4 +1,4 @@
-//! A seller brings a paid order to the rates that its drop has now, also after its delivery. Since state version 7.
+//! A seller brings a paid order to the rates that its drop has now, also after its delivery.
 
 use minicbor::{Decode, Encode};
 

@@ -7,7 +7,6 @@ use crate::foundation::typed::replies;
 use crate::selling::orders::{LineUnits, Order, Status};
 use crate::{AccountId, Country, OrderId, Region, Timestamp};
 
-/// Since state version 3.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Command {
     #[n(0)]
@@ -17,22 +16,18 @@ pub enum Command {
     /// Proposed by the leader.
     #[n(2)]
     Retain(#[n(0)] Retain),
-    /// Since state version 4, like the next two.
     #[n(3)]
     CorrectShipment(#[n(0)] CorrectShipment),
     #[n(4)]
     UndoShipment(#[n(0)] UndoShipment),
     #[n(5)]
     CorrectAddress(#[n(0)] CorrectAddress),
-    /// Since state version 6.
     #[n(12)]
     Swap(#[n(0)] Swap),
-    /// Since state version 5, like the next one.
     #[n(6)]
     SetPickup(#[n(0)] SetPickup),
     #[n(7)]
     SetCollected(#[n(0)] SetCollected),
-    /// Since state version 6, like the next one.
     #[n(13)]
     CorrectPickup(#[n(0)] CorrectPickup),
     #[n(14)]
@@ -40,7 +35,6 @@ pub enum Command {
     /// Since state version 7, in place of `CorrectAddress`.
     #[n(15)]
     MoveParcel(#[n(0)] MoveParcel),
-    /// Since state version 7.
     #[n(16)]
     CorrectRates(#[n(0)] CorrectRates),
 }
@@ -57,13 +51,13 @@ pub struct SetAddress {
     #[n(3)]
     pub address: SealedAddress,
     /// An order of the buyer that the node has found to have the same address. A reserved order joins its parcel if it
-    /// can, and else pays the full rate. Since state version 5.
+    /// can, and else pays the full rate.
     #[n(4)]
     pub ships_with: Option<OrderId>,
-    /// Required if the drop's rates depend on it. Since state version 6.
+    /// Required if the drop's rates depend on it.
     #[n(5)]
     pub region: Option<Region>,
-    /// The same address for each other [waiting order](super::waiting_orders) of a paid parcel. Since state version 7.
+    /// The same address for each other [waiting order](super::waiting_orders) of a paid parcel.
     #[n(6)]
     pub others: Option<Vec<NewAddress>>,
 }
@@ -141,13 +135,13 @@ pub struct NewParcel {
     /// Where the buyer can follow the parcel.
     #[n(3)]
     pub link: Option<String>,
-    /// The units in it; absent for all that are still to be shipped. Since state version 6, like the next one.
+    /// The units in it; absent for all that are still to be shipped.
     #[n(4)]
     pub lines: Option<Vec<LineUnits>>,
     /// The number of shipments that the order had. Without a tracking number, this parcel is none of those.
     #[n(5)]
     pub after: Option<u32>,
-    /// Present if it comes from a list, which may be older than a swap or a correction. Since state version 7.
+    /// Present if it comes from a list, which may be older than a swap or a correction.
     #[n(6)]
     pub row: Option<LabelRow>,
 }
@@ -204,7 +198,7 @@ pub struct CorrectAddress {
     /// The stored address, from which the node has found the new one to differ. The state machine cannot compare them.
     #[n(4)]
     pub replaces: Option<SealedAddress>,
-    /// Required if the drop's rates depend on it. Since state version 6.
+    /// Required if the drop's rates depend on it.
     #[n(5)]
     pub region: Option<Region>,
 }
@@ -244,7 +238,7 @@ pub enum Reply {
         #[n(0)]
         first_day: u32,
     },
-    /// Also if nothing had to be changed. Since state version 4.
+    /// Also if nothing had to be changed.
     #[n(3)]
     Corrected,
 }
@@ -286,13 +280,13 @@ pub enum ShipResult {
     /// The order has the maximum number of shipments: [`super::SHIPMENTS_MAX`].
     #[n(5)]
     TooMany,
-    /// It names a line twice, or units that are not to be shipped. Since state version 6, like the next one.
+    /// It names a line twice, or units that are not to be shipped.
     #[n(6)]
     BadLines,
     /// A shipment with other units has the same carrier and number.
     #[n(7)]
     NumberTaken,
-    /// The row is older than a swap or a correction of its order. Since state version 7.
+    /// The row is older than a swap or a correction of its order.
     #[n(8)]
     Outdated,
 }
@@ -326,7 +320,6 @@ pub enum Rejection {
     /// A count, length or day is out of range.
     #[n(7)]
     BadField,
-    /// Since state version 4, like the next ones.
     #[n(8)]
     ShipmentNotFound,
     /// Another shipment of the order has this carrier and number.
@@ -338,10 +331,9 @@ pub enum Rejection {
     /// The stored address is not the one that was to be replaced.
     #[n(11)]
     AddressChanged,
-    /// Since state version 6.
     #[n(24)]
     Swap(#[n(0)] SwapRefusal),
-    /// The drop offers no pickup, or the order is not picked up. Since state version 5, like the next ones.
+    /// The drop offers no pickup, or the order is not picked up.
     #[n(12)]
     NoPickup,
     /// No slot of the drop starts then, or it is over.
@@ -350,10 +342,10 @@ pub enum Rejection {
     /// The order shares its parcel with another one that is not shipped.
     #[n(14)]
     SharedParcel,
-    /// After the payment was started, the address must stay where shipping and tax are the same. Since state version 6.
+    /// After the payment was started, the address must stay where shipping and tax are the same.
     #[n(15)]
     OtherRates,
-    /// The slot has as many orders as it takes. Since state version 6, like the next three.
+    /// The slot has as many orders as it takes.
     #[n(20)]
     SlotFull,
     /// The drop has ended, or the order is closed as a no-show, so only the seller can move it.
@@ -364,7 +356,7 @@ pub enum Rejection {
     /// The buyer can still come in time.
     #[n(23)]
     SlotNotBegun,
-    /// The new address makes another difference than the seller has seen. Since state version 7.
+    /// The new address makes another difference than the seller has seen.
     #[n(25)]
     DifferenceChanged,
 }

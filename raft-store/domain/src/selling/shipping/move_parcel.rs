@@ -1,4 +1,4 @@
-//! A seller sends a parcel to another address, which may have other postage and tax. Since state version 7.
+//! A seller sends a parcel to another address, which may have other postage and tax.
 
 use minicbor::{Decode, Encode};
 

@@ -1,4 +1,4 @@
-//! The waiters of early access follow its units to the main drop. Since state version 6.
+//! The waiters of early access follow its units to the main drop.
 //!
 //! They stay where they are until the main drop sells. Then each pick joins the end of its item's waitlist there, in its old
 //! order: behind the entrants of a draw or a waiting room, and before anybody else can join. Offers wait for the last of them.

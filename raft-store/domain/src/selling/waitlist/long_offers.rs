@@ -1,4 +1,4 @@
-//! Who gets an offer that lasts longer than a hold, in a drop with shares for everybody. Since state version 9.
+//! Who gets an offer that lasts longer than a hold, in a drop with shares for everybody.
 //!
 //! Somebody who has just joined is still there, and a script that never pays cannot keep its own account waiting for an
 //! hour. So a long offer is for a pick that has waited that long, and a mailbox gets no further one after letting one go.

@@ -14,7 +14,6 @@ pub enum Command {
     Join(#[n(0)] Join),
     #[n(1)]
     Leave(#[n(0)] Leave),
-    /// Since state version 9.
     #[n(2)]
     TakeOver(#[n(0)] TakeOverPlace),
 }
@@ -35,13 +34,13 @@ pub struct Join {
     /// The id of the order that will be offered.
     #[n(4)]
     pub order_id: OrderId,
-    /// Present if the drop counts them for this account. Since state version 5, like the next one.
+    /// Present if the drop counts them for this account.
     #[n(5)]
     pub sources: Option<Box<Sources>>,
     /// `Some(true)` if the account could confirm its email address, and has not. Its offer is then short.
     #[n(6)]
     pub is_unconfirmed: Option<bool>,
-    /// In place of `sku` and `quantity`. Since state version 6.
+    /// In place of `sku` and `quantity`.
     #[n(7)]
     pub picks: Option<Box<super::PickRequest>>,
 }
@@ -141,17 +140,16 @@ pub enum Rejection {
     /// The drop is only for those with its code, or who have followed its creator since a date.
     #[n(16)]
     AccessNeeded,
-    /// The limit would be exceeded by all accounts with this mailbox together. Since state version 4.
+    /// The limit would be exceeded by all accounts with this mailbox together.
     #[n(17)]
     MailboxLimitReached {
         #[n(0)]
         limit: u32,
     },
-    /// Another account with this mailbox is waiting. Since state version 4.
+    /// Another account with this mailbox is waiting.
     #[n(18)]
     MailboxWaiting,
-    /// There are no picks or too many, one is repeated, or a number is out of range. Since state version 6, like the next
-    /// ones.
+    /// There are no picks or too many, one is repeated, or a number is out of range.
     #[n(19)]
     BadPicks,
     /// The drop has no item for the pick at this index.
@@ -169,7 +167,7 @@ pub enum Rejection {
     /// The list has been changed since the version that the command names.
     #[n(22)]
     PicksChanged,
-    /// The seller has closed the item's waitlist. Since state version 7.
+    /// The seller has closed the item's waitlist.
     #[n(23)]
     Closed,
 }
@@ -205,11 +203,10 @@ pub enum Event {
         quantity: u32,
         #[n(5)]
         expires_at: Timestamp,
-        /// Since state version 6.
         #[n(6)]
         turn: Option<Turn>,
     },
-    /// All units of a draw were offered to other entrants. Since state version 4.
+    /// All units of a draw were offered to other entrants.
     #[n(1)]
     NotDrawn {
         #[n(0)]

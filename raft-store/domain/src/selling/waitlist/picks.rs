@@ -1,4 +1,4 @@
-//! A buyer's list of picks in a drop. Since state version 6.
+//! A buyer's list of picks in a drop.
 //!
 //! The list is stored once, in the account's entry. Each pick that waits is a waiter in the waitlist of its item, with a
 //! place of its own: a pick that is added later passes nobody, and the others lose nothing by it.
@@ -65,7 +65,7 @@ pub struct Pick {
     /// The order that got its latest units.
     #[n(4)]
     pub order_id: Option<OrderId>,
-    /// When its wait began, if not with the list's. Since state version 9.
+    /// When its wait began, if not with the list's.
     #[n(5)]
     pub waits_since: Option<Timestamp>,
 }

@@ -17,7 +17,7 @@ pub(super) const FIRST_LATE: Sequence = FIRST_AFTER_DRAW + (1 << 61);
 pub const FIRST_BEHIND: Sequence = 3 << 62;
 /// A later round has room for this many bits of a rank.
 const ROUND_BITS: u32 = 57;
-/// The first sequence number of the picks that entrants add during the head start. Since state version 7.
+/// The first sequence number of the picks that entrants add during the head start.
 const FIRST_ADDED: Sequence = FIRST_LATE - (1 << ROUND_BITS);
 
 /// The place of an entrant who has had this many turns, at least one.

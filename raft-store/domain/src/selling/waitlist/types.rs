@@ -41,13 +41,13 @@ pub struct Waitlist {
     /// The next sequence number.
     #[n(2)]
     pub next: Sequence,
-    /// The number of parked waiters; absent without any. Since state version 5, like the next one.
+    /// The number of parked waiters; absent without any.
     #[n(3)]
     pub parked: Option<u64>,
     /// Whether a waiter was parked or moved behind the others, so that positions cannot be computed from the numbers above.
     #[n(4)]
     pub is_irregular: Option<bool>,
-    /// The sum of [`Parked::kept`](super::Parked::kept); absent for 0. Since state version 6.
+    /// The sum of [`Parked::kept`](super::Parked::kept); absent for 0.
     #[n(5)]
     pub kept: Option<u64>,
 }
@@ -101,7 +101,7 @@ pub struct WaitlistEntry {
     pub sequence: Sequence,
     #[n(2)]
     pub offered: Option<OrderId>,
-    /// Since state version 6. Read it through [`list_of`](super::list_of).
+    /// Read it through [`list_of`](super::list_of).
     #[n(3)]
     pub list: Option<Box<super::PickList>>,
 }

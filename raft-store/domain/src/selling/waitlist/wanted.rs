@@ -8,7 +8,7 @@ use crate::foundation::error::ensure;
 use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Drop};
 
-/// A list of picks in a command. Since state version 6.
+/// A list of picks in a command.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct PickRequest {
     /// In order of preference.

@@ -29,11 +29,10 @@ pub struct Submit {
     #[n(3)]
     pub creator_mail_id: Option<MailId>,
     /// The units that are returned; the whole order if absent. Only the buyer may name them, since a rejection tells what
-    /// the order has. Since state version 5.
+    /// the order has.
     #[n(4)]
     pub lines: Option<Vec<LineUnits>>,
-    /// The buyer whose email address the sender entered, who gets the buyer's mail if `order_id` is no purchase. Since
-    /// state version 5.
+    /// The buyer whose email address the sender entered, who gets the buyer's mail if `order_id` is no purchase.
     #[n(5)]
     pub sender_id: Option<AccountId>,
 }
@@ -81,7 +80,6 @@ pub enum Rejection {
     /// payment failed.
     #[n(3)]
     TooLate,
-    /// Since state version 5.
     #[n(4)]
     BadLine(#[n(0)] BadLine),
 }

@@ -1,4 +1,4 @@
-//! Withdrawal notices: a buyer withdraws from the contract of an order. Since state version 4.
+//! Withdrawal notices: a buyer withdraws from the contract of an order.
 //!
 //! A notice flags the order and notifies buyer and creator. It moves no money: the creator refunds. Anybody who knows
 //! the order id can send one, so the buyer can revoke it.

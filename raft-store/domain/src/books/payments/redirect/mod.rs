@@ -1,4 +1,4 @@
-//! Payments that the buyer approves at a bank or in an app. Since state version 7.
+//! Payments that the buyer approves at a bank or in an app.
 //!
 //! They pass through the stages of a card with 3-D Secure. What differs is that the buyer gets more time, and that
 //! coming back without an approval is not held against anybody. The type of a method is always the gateway's word.
@@ -48,7 +48,7 @@ pub struct MethodChoice {
     /// The methods that the buyer's payment form had. This is the client's word, and allows none that is not offered.
     #[n(5)]
     pub listed: Option<Methods>,
-    /// Whether Stripe leaves out those of `listed` that do not fit. Since state version 8.
+    /// Whether Stripe leaves out those of `listed` that do not fit.
     #[n(6)]
     pub filters_list: Option<bool>,
 }

@@ -1,5 +1,5 @@
 //! Money that was on its way to a buyer, and has come back because somebody else decided so: a refund was cancelled at the
-//! gateway, or a bank has reversed a lost dispute. Since state version 10.
+//! gateway, or a bank has reversed a lost dispute.
 //!
 //! | The refund | What becomes of it |
 //! |---|---|

@@ -1,4 +1,4 @@
-//! Refunds that make no progress at the gateway, and the end of that wait. Since state version 7.
+//! Refunds that make no progress at the gateway, and the end of that wait.
 //!
 //! | the gateway | after a day |
 //! |---|---|
@@ -6,7 +6,7 @@
 //! | gives no answer about it | the same, or at once if the creator's account is disconnected |
 //! | has accepted it, and not paid it | the creator is told. It is not given up, since the gateway may pay it at any time |
 //!
-//! The refund of a redirect is pending as a rule, so its day begins only after a week. Since state version 8.
+//! The refund of a redirect is pending as a rule, so its day begins only after a week.
 //!
 //! Only a report ends the wait, and never a tick, so a shop that was down for a day asks the gateway again first.
 

@@ -1,4 +1,4 @@
-//! A product either keeps or is made fresh. Since state version 8.
+//! A product either keeps or is made fresh.
 //!
 //! Each drop stores which of its products are fresh, because its counts must follow from the drop alone. A product of which
 //! the seller has said nothing is what its newest drop calls it, so a series keeps the answer that it was given.

@@ -1,5 +1,4 @@
 //! What follows when an operator confirms the time: deletions stop waiting, and a state that is ahead is set back.
-//! Since state version 5.
 //!
 //! Setting back is the only work without a budget. If it were spread over ticks, rows of both times would be mixed.
 

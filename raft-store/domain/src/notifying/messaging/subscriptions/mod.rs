@@ -1,5 +1,4 @@
-//! Whose news an account gets by email. Its [`Channels`] say which kinds it wants, and this says from whom. Since state
-//! version 7.
+//! Whose news an account gets by email. Its [`Channels`] say which kinds it wants, and this says from whom.
 
 use minicbor::{Decode, Encode};
 

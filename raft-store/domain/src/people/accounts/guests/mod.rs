@@ -1,5 +1,5 @@
-//! Guests: accounts that are created from an email address alone, and signed in at once. Since state version 4.
-//! Since version 8, a guest that comes with its first hold may give its address later.
+//! Guests: accounts that are created from an email address alone, and signed in at once.
+//! A guest that comes with its first hold may give its address later.
 //!
 //! ```text
 //!  register ──► unconfirmed ──link──► confirmed ──mailed code, new password──► ordinary account
@@ -71,7 +71,7 @@ pub(crate) fn ensure_no_guest(view: &dyn View, id: AccountId) -> Result<(), Appl
 }
 
 /// Registers a guest. The same address with the same refresh token returns the first session again, so a request whose
-/// response was lost can be repeated. Since state version 9 the address may be empty, for a browser that acts first. Emits
+/// response was lost can be repeated. The address may be empty, for a browser that acts first. Emits
 /// nothing, so that no mail is sent.
 ///
 /// Rejects, in this order: `BadField`, `EmailTaken`.

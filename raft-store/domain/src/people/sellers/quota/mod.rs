@@ -1,4 +1,4 @@
-//! How many bytes a seller's catalogue may take. Since state version 10.
+//! How many bytes a seller's catalogue may take.
 //!
 //! The rows that a command writes are measured, so that indexes count too, and a new field needs no rule. Rows from before
 //! that version are not counted: nobody is over their quota because of an upgrade.

@@ -1,4 +1,4 @@
-//! The share of a network or an email domain in the units of a drop. Since state version 5.
+//! The share of a network or an email domain in the units of a drop.
 //!
 //! Nodes compute the digests: the log then has no IP address, and no result depends on the version of the list of public
 //! suffixes. An order keeps them while it is unpaid, and the counts are deleted when the drop is over.
@@ -34,7 +34,7 @@ pub struct Sources {
     /// Absent for a public mail provider.
     #[n(1)]
     pub domain: Option<Digest>,
-    /// The IPv6 /48 of the network, which is what a tunnel gives one user. Since state version 6.
+    /// The IPv6 /48 of the network, which is what a tunnel gives one user.
     #[n(2)]
     pub site: Option<Digest>,
 }
@@ -94,11 +94,10 @@ pub struct SourceUsage {
     /// Present for a [`Sources::site`].
     #[n(4)]
     pub is_site: Option<bool>,
-    /// For how long it has held units that others waited for, and then not bought them, in millionths of a hold. Since
-    /// state version 7.
+    /// For how long it has held units that others waited for, and then not bought them, in millionths of a hold.
     #[n(5)]
     pub delay: Option<u64>,
-    /// The paid orders that still count against a network. Since state version 9, like the next ones.
+    /// The paid orders that still count against a network.
     #[n(6)]
     pub recently_paid: Option<RecentlyPaid>,
     /// Present once a network has paid money in the drop.

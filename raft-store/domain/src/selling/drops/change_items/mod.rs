@@ -1,4 +1,4 @@
-//! Correcting the prices, quantities, tax and postage of a drop's items, all or none. Since state version 6.
+//! Correcting the prices, quantities, tax and postage of a drop's items, all or none.
 //!
 //! A change names what the item is to have, so purchases in between do not disturb it, and repeating it does nothing. A
 //! corrected price becomes the item's own. Orders keep the price that they were placed with.
@@ -39,7 +39,6 @@ pub struct ItemChange {
     /// Before state version 7 only for a timed edition.
     #[n(5)]
     pub on_sale: Option<bool>,
-    /// Since state version 7, like the next ones.
     #[n(6)]
     pub waitlist_open: Option<bool>,
     #[n(7)]

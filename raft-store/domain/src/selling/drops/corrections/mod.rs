@@ -1,4 +1,4 @@
-//! Correcting the postage, the tax and the seller of a drop that has opened. Since state version 7.
+//! Correcting the postage, the tax and the seller of a drop that has opened.
 //!
 //! No order changes with a correction. An order has its rates in its bill, and one from before there were bills has the
 //! [uncorrected terms](Drop::uncorrected_terms). A purchase stores no seller. Instead a correction stores the one that it

@@ -15,16 +15,16 @@ pub struct Destination {
     pub postage: u64,
     #[n(2)]
     pub tax_rate: Option<u32>,
-    /// What each unit after the first adds to `postage`. Absent for 0. Since state version 5.
+    /// What each unit after the first adds to `postage`. Absent for 0.
     #[n(3)]
     pub additional_postage: Option<u64>,
-    /// Absent for the whole country. Since state version 6, like the next one.
+    /// Absent for the whole country.
     #[n(4)]
     pub region: Option<Region>,
     /// Whether nothing is shipped there. Such a destination has no rates. Absent for `false`.
     #[n(5)]
     pub not_shipped: Option<bool>,
-    /// Read it through [`Drop::tax_rates`]. Since state version 7, like the next ones.
+    /// Read it through [`Drop::tax_rates`].
     #[n(6)]
     pub reduced_tax_rate: Option<u32>,
     /// Absent for `false`.

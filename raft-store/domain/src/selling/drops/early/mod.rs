@@ -1,4 +1,4 @@
-//! Early access that is linked to its main drop. Since state version 4.
+//! Early access that is linked to its main drop.
 //!
 //! Both are drops with their own stock, orders and waitlists. They share one limit, and early access ends when the main
 //! sale starts. From then on its available units move to the main drop, also those that come back later. The ledgers

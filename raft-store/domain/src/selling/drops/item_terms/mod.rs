@@ -1,4 +1,4 @@
-//! What each item of a drop sells, and at what price. Since state version 5.
+//! What each item of a drop sells, and at what price.
 //!
 //! The terms are part of the drop and not of its stock, which every purchase writes.
 
@@ -37,14 +37,12 @@ pub struct ItemTerms {
     /// Whether its product is taken down. Absent for `false`, and in commands.
     #[n(6)]
     pub taken_down: Option<bool>,
-    /// What shipping each unit costs in place of the drop's rates, in minor units: see `orders/postage/mod.rs`. Since state
-    /// version 6, like the next one.
+    /// What shipping each unit costs in place of the drop's rates, in minor units: see `orders/postage/mod.rs`.
     #[n(7)]
     pub postage: Option<u64>,
     /// Absent if it is shipped.
     #[n(8)]
     pub no_shipping: Option<Unshipped>,
-    /// Since state version 7.
     #[n(9)]
     pub tax_class: TaxClass,
 }

@@ -1,5 +1,5 @@
 //! The indexes that public lists read. They have no drop that is unlisted or taken down, so no number of those can crowd
-//! out a public drop, slow a list down, or end up in a cursor. Since state version 10.
+//! out a public drop, slow a list down, or end up in a cursor.
 //!
 //! Until the backfill is complete, readers get the same results from the indexes of all drops, only more slowly.
 

@@ -1,4 +1,4 @@
-//! A drop that is run again continues a series, which has the id of its first run. Since state version 7.
+//! A drop that is run again continues a series, which has the id of its first run.
 //!
 //! A drop that was never repeated is a series of one run, for which nothing is stored. Early access is no run of its own.
 

@@ -1,4 +1,4 @@
-//! Where the orders of a pickup time go when an edit changes or removes it. Since state version 6.
+//! Where the orders of a pickup time go when an edit changes or removes it.
 //!
 //! Orders follow the id of their time. The edit only decides, and ticks move the orders: see
 //! `notifications::continue_announcement`.

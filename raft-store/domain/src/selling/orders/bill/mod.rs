@@ -69,7 +69,7 @@ pub struct Charge {
     pub rate: u32,
     #[n(3)]
     pub tax: u64,
-    /// The part of `reduction` that a discount code has given. Absent for 0. Since state version 9.
+    /// The part of `reduction` that a discount code has given. Absent for 0.
     #[n(4)]
     pub discount: Option<u64>,
 }

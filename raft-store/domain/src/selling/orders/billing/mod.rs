@@ -1,4 +1,4 @@
-//! Which terms the bill of an order has, and when it is made and stored. Since state version 7.
+//! Which terms the bill of an order has, and when it is made and stored.
 //!
 //! An order takes the current terms of its drop whenever its address or pickup time is set, and keeps them when its lines
 //! or its parcel change. Paying stores the bill of an order that has neither, and never changes a total.

@@ -1,4 +1,4 @@
-//! What is remembered about an account against unpaid holds and card testing. Since state version 4.
+//! What is remembered about an account against unpaid holds and card testing.
 //!
 //! Only lapses, declines and a hand-over write the row. A purchase reads it only while its drop says that somebody has to wait.
 
@@ -30,7 +30,6 @@ struct Conduct {
     /// The times of the latest declines, oldest first.
     #[n(1)]
     declines: Vec<Timestamp>,
-    /// Since state version 5.
     #[n(2)]
     hand_over: Option<HandOver>,
 }
@@ -60,10 +59,10 @@ struct Lapses {
     at: Timestamp,
     #[n(4)]
     waits_until: Timestamp,
-    /// The order of the latest one, in a drop with a cart. Since state version 5.
+    /// The order of the latest one, in a drop with a cart.
     #[n(5)]
     order_id: Option<OrderId>,
-    /// The other variants of that order that were sold out, if there are any. Since state version 5.
+    /// The other variants of that order that were sold out, if there are any.
     #[n(6)]
     more_items: Option<Vec<u16>>,
 }

@@ -1,4 +1,4 @@
-//! The discount code of an order. Since state version 9.
+//! The discount code of an order.
 //!
 //! A reserved order keeps the code that its buyer wants, and has a use of it only while it applies. That is decided again
 //! whenever the order is billed, read for its checkout, or paid. A code that has taken nothing off leaves a paid order.

@@ -1,4 +1,4 @@
-//! The cart of a browser that is not signed in. Since state version 8.
+//! The cart of a browser that is not signed in.
 //!
 //! ```text
 //!  tap ──► guest with a hold ──a new address──► the guest pays

@@ -1,4 +1,4 @@
-//! The keys and values that other systems attach to an order. Since state version 6.
+//! The keys and values that other systems attach to an order.
 //!
 //! The shop never interprets them. They may be about a person, so they end with the buyer's account.
 

@@ -1,4 +1,4 @@
-//! The row of a parcel. Since state version 7.
+//! The row of a parcel.
 //!
 //! It is written when an order joins or a refund is made, so that an ordinary purchase costs no further row. Until then
 //! the orders say all there is to know, also those that were linked at an earlier state version.

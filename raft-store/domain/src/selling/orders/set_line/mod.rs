@@ -1,4 +1,4 @@
-//! Adding, changing and removing the lines of a reserved order. Since state version 5.
+//! Adding, changing and removing the lines of a reserved order.
 
 use std::cmp::Ordering;
 

@@ -1,4 +1,4 @@
-//! What a seller can put right: a shipment, and the address until the order is shipped. Since state version 4.
+//! What a seller can put right: a shipment, and the address until the order is shipped.
 //!
 //! The buyer is told of each correction, so an order can have only a few.
 
@@ -34,7 +34,7 @@ pub enum CorrectionKind {
     Shipment {
         #[n(0)]
         id: u32,
-        /// The shipment as it was. Since state version 7.
+        /// The shipment as it was.
         #[n(1)]
         former: Option<Shipment>,
     },
@@ -47,7 +47,6 @@ pub enum CorrectionKind {
     },
     #[n(2)]
     Address,
-    /// Since state version 6.
     #[n(6)]
     Swap {
         #[n(0)]
@@ -58,13 +57,13 @@ pub enum CorrectionKind {
         units: u32,
     },
     /// The buyer has changed the address or the note of the paid order, so many times in a row. This uses up none of the
-    /// seller's corrections. Since state version 7.
+    /// seller's corrections.
     #[n(7)]
     ByBuyer {
         #[n(0)]
         times: u32,
     },
-    /// The order has got the corrected rates of its drop. Since state version 7.
+    /// The order has got the corrected rates of its drop.
     #[n(8)]
     Rates,
 }

@@ -1,5 +1,4 @@
-//! Recognises rows of old label files, which would ship an exchange that nobody has packed, or undo a correction. Since
-//! state version 7.
+//! Recognises rows of old label files, which would ship an exchange that nobody has packed, or undo a correction.
 //!
 //! Only a correction can add to what an order has to ship, or change where it goes. So the number of its corrections names
 //! what was to ship when a row was exported. A row without it is compared with all that was ever recorded for the order.

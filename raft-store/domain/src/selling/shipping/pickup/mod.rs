@@ -1,4 +1,4 @@
-//! Orders that are picked up. Since state version 5.
+//! Orders that are picked up.
 
 use super::corrections::own_order;
 use super::steps::{self, Sender, StepKind};

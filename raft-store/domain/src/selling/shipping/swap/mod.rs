@@ -1,5 +1,5 @@
 //! A seller swaps units of a paid order for another item of the same price, such as another size. No money moves. Since
-//! state version 6. Since state version 7 the new item can be the old one, which replaces a damaged unit.
+//! state version 7 the new item can be the old one, which replaces a damaged unit.
 
 use minicbor::{Decode, Encode};
 

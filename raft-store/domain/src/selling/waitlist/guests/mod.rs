@@ -1,4 +1,4 @@
-//! A guest's places follow it to the account that it signs in to, so they count from the tap. Since state version 9.
+//! A guest's places follow it to the account that it signs in to, so they count from the tap.
 
 use super::join::{ensure_mailbox_is_free, mailbox_of_waiter};
 use super::lists::Lists;

@@ -22,7 +22,7 @@ pub struct Parked {
     pub source: Option<Digest>,
     #[n(1)]
     pub waiter: Waiter,
-    /// The units that latecomers have to leave for an entrant whose source is full. Since state version 6.
+    /// The units that latecomers have to leave for an entrant whose source is full.
     #[n(2)]
     pub kept: Option<u32>,
 }

@@ -1,5 +1,4 @@
-//! What costs a pick its place without the buyer's doing: the lapses of their source, and a closed waitlist. Since state
-//! version 7.
+//! What costs a pick its place without the buyer's doing: the lapses of their source, and a closed waitlist.
 //!
 //! Both apply whenever a list is stored, and ticks review all lists when either begins. So the position that a buyer sees is
 //! the one that is served. A network that has blocked a single item starts no review, since every absent winner of a one-off
