@@ -91,9 +91,13 @@ impl Request {
 }
 
 impl Response {
+    pub fn json(&self) -> anyhow::Result<Value> {
+        Ok(serde_json::from_str(&self.body)?)
+    }
+
     /// A string in the JSON body.
     pub fn field(&self, pointer: &str) -> anyhow::Result<String> {
-        let body: Value = serde_json::from_str(&self.body)?;
+        let body = self.json()?;
         Ok(body.pointer(pointer).and_then(Value::as_str).with_context(|| format!("{body} has no {pointer}"))?.into())
     }
 

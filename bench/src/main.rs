@@ -1,8 +1,11 @@
 //! Benchmarks Live Drops: its own workloads (`make bench`), and a comparison of its purchase endpoint with
 //! implementations on other stores, or of its pages with pretix (`make bench-peers`).
 
+mod account;
 mod browser;
+mod buyers;
 mod cluster;
+mod expiry;
 mod http;
 mod interrupt;
 mod machine;

@@ -4,22 +4,21 @@
 //! The nodes of a cluster share the machine that a single store has for itself. So the processor time that the busiest
 //! node spends on a purchase is compared as well: it limits the rate once each node has its own machine.
 
-use std::cell::Cell;
-use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use anyhow::{Context, ensure};
 use clap::Args;
 use rustix::fs::statvfs;
 use tempfile::TempDir;
 
+use crate::buyers::{self, Buyers};
 use crate::cluster::Cluster;
-use crate::peers::{PEERS, Peer, PeerEnvironment};
+use crate::peers::{PEERS, Peer, PeerEnvironment, REPLICATED};
 use crate::process::{find_program, raise_open_files_limit};
 use crate::processor::{self, Part};
 use crate::results::Results;
 use crate::wrk::{self, ReadTarget, Target};
-use crate::{RunArgs, interrupt, pretix, schedule, shop};
+use crate::{RunArgs, expiry, interrupt, pretix, schedule, shop};
 
 const TO_THE_LEADER: &str = "Live Drops, to the leader";
 const THROUGH_ALL: &str = "Live Drops, through 3 nodes";
@@ -27,13 +26,8 @@ const LOCAL: &str = "Live Drops, local";
 const LINEARIZABLE: &str = "Live Drops, linearizable on a follower";
 /// The peer without a store; its reads are measured as well.
 const NO_STORE: &str = "no store";
-/// Buyers, who buy in turn.
-const BUYERS: u32 = 1_000;
+const READS: &str = "reads of one drop a second";
 const WARM_UP: Duration = Duration::from_secs(2);
-/// The default of `auth.access_token_seconds`, and its maximum.
-const TOKEN_LIFETIME: Duration = Duration::from_secs(900);
-/// How long tokens must stay valid after a load, for a late start and late responses.
-const TOKEN_RESERVE: Duration = Duration::from_secs(60);
 /// A file system in memory, which every Linux has.
 const MEMORY: &str = "/dev/shm";
 /// More than the data and the logs of three nodes grow by in a second of purchases.
@@ -46,12 +40,15 @@ pub struct PeersArgs {
     /// Connections of the load; each number is measured
     #[arg(long, value_delimiter = ',', default_value = "64,256", value_parser = clap::value_parser!(u32).range(3..=10_000))]
     connections: Vec<u32>,
+    /// Accounts that buy in turn; each costs a new cluster a password's hash
+    #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(1..=10_000))]
+    buyers: u32,
     /// Sells this many million orders first, and measures the cluster with them; the other stores begin empty, and
     /// nothing is measured with its data in memory
     #[arg(long, value_name = "MILLIONS", default_value_t = 0, value_parser = clap::value_parser!(u32).range(..=1_000))]
     history: u32,
     /// Compares with pretix instead of the stores: a page view, a stranger's hold and a completed order
-    #[arg(long, conflicts_with_all = ["connections", "history", "only"])]
+    #[arg(long, conflicts_with_all = ["buyers", "connections", "history", "only"])]
     pretix: bool,
 }
 
@@ -86,10 +83,10 @@ impl Data {
     }
 }
 
-/// Whether latencies are measured as well, and all of it once more with the data in memory: for a cluster and for Redis,
-/// which comes nearest.
+/// Whether latencies are measured as well, and all of it once more with the data in memory: for a cluster, and for
+/// Redis and Valkey, which come nearest.
 fn is_timed(name: &str) -> bool {
-    name == TO_THE_LEADER || name.starts_with("redis")
+    name == TO_THE_LEADER || name.starts_with("redis") || name.starts_with("valkey")
 }
 
 pub fn run(args: &PeersArgs) -> anyhow::Result<()> {
@@ -97,7 +94,6 @@ pub fn run(args: &PeersArgs) -> anyhow::Result<()> {
         return pretix::run(&args.run);
     }
     find_program("wrk").context("wrk is not installed (apt-get install wrk)")?;
-    // The web layer may have a connection to its store for each one that it accepts.
     raise_open_files_limit(2 * u64::from(args.most_connections()) + 1_000)?;
     let mut results = args.run.results("peers");
     ensure!(
@@ -112,11 +108,15 @@ pub fn run(args: &PeersArgs) -> anyhow::Result<()> {
     }
     ensure!(absent.is_empty() || peers.iter().any(Peer::has_store), "none of these stores is installed");
     ensure!(
-        !peers.is_empty(),
-        "--only leaves nothing to compare with; there are: {}",
-        PEERS.map(|peer| peer.name).join("; ")
+        !peers.is_empty() || args.run.is_selected(expiry::NAME),
+        "--only leaves nothing to compare with; there are: {}; {}",
+        PEERS.map(|peer| peer.name).join("; "),
+        expiry::NAME
     );
-    let mut places = vec![Data::OnDisk];
+    let mut places = Vec::new();
+    if !peers.is_empty() {
+        places.push(Data::OnDisk);
+    }
     if args.history == 0 && peers.iter().any(|peer| is_timed(peer.name)) {
         match check_memory(args) {
             Ok(()) => places.push(Data::InMemory),
@@ -131,6 +131,8 @@ pub fn run(args: &PeersArgs) -> anyhow::Result<()> {
         if let Err(error) = &measured {
             results.skip("the rest of the run", &format!("{error:#}"));
         }
+        // Purchases come first.
+        results.groups.sort_by_key(|group| group.name.starts_with(READS));
         results.compare_with(&[TO_THE_LEADER, THROUGH_ALL, LOCAL, LINEARIZABLE]);
         results.publish(&args.run.to)?;
     }
@@ -163,6 +165,25 @@ fn measure_rounds(
                 }
             }
         }
+        if args.run.is_selected(expiry::NAME) {
+            measure_expiry(args, history, results)?;
+        }
+    }
+    Ok(())
+}
+
+/// Measures a cluster and the replicated peer, which alone has holds too, while holds expire.
+fn measure_expiry(args: &PeersArgs, history: Option<&TempDir>, results: &mut Results) -> anyhow::Result<()> {
+    let load =
+        expiry::Load { buyers: args.buyers, connections: args.most_connections(), duration: args.run.duration() };
+    let folder = args.run.data_folder()?;
+    let cluster = Cluster::start(&args.run.bin, history.unwrap_or(&folder).path())?;
+    expiry::measure_ours(&load, TO_THE_LEADER, &cluster, folder.path(), results)?;
+    drop(cluster);
+
+    if let Err(error) = expiry::measure_peer(&load, &REPLICATED, folder.path(), results) {
+        interrupt::check()?;
+        results.skip(&format!("{}, {}", REPLICATED.name, expiry::NAME), &format!("{error:#}"));
     }
     Ok(())
 }
@@ -195,53 +216,15 @@ fn sell_history(args: &PeersArgs) -> anyhow::Result<TempDir> {
     Ok(folder)
 }
 
-/// The buyers of a cluster. Their tokens expire, unlike those for the other stores.
-struct Buyers<'a> {
-    cluster: &'a Cluster,
-    drop_id: String,
-    /// The file with their tokens.
-    tokens: PathBuf,
-    /// When they began to sign in.
-    signed_in_at: Cell<Instant>,
-}
-
-impl<'a> Buyers<'a> {
-    /// Creates the buyers and a drop for them.
-    fn create(cluster: &'a Cluster, folder: &Path) -> anyhow::Result<Self> {
-        let (tokens, signed_in_at) = (folder.join("tokens"), Cell::new(Instant::now()));
-        let drop_id = create_buyers(cluster, None, &tokens)?;
-        Ok(Buyers { cluster, drop_id, tokens, signed_in_at })
-    }
-
-    /// Replaces the buyers if their tokens would expire during a load of this duration.
-    fn prepare(&self, load: Duration) -> anyhow::Result<()> {
-        if self.signed_in_at.get().elapsed() + load + TOKEN_RESERVE > TOKEN_LIFETIME {
-            self.signed_in_at.set(Instant::now());
-            create_buyers(self.cluster, Some(&self.drop_id), &self.tokens)?;
-        }
-        Ok(())
-    }
-}
-
-/// Creates buyers, and a drop if none is given. Writes the buyers' tokens to a file, and returns the drop's id.
-fn create_buyers(cluster: &Cluster, drop_id: Option<&str>, tokens: &Path) -> anyhow::Result<String> {
-    let file = tokens.to_str().context("the path of the data is not UTF-8")?;
-    let buyers = BUYERS.to_string();
-    let mut arguments = vec!["bench", "purchase", "--buyers", &buyers, "--print-tokens", file];
-    arguments.extend(drop_id.into_iter().flat_map(|id| ["--drop", id]));
-    let created = cluster.ctl(cluster.ports(), &arguments)?;
-    Ok(created["drop_id"].as_str().context("the output has no drop_id")?.to_owned())
-}
-
 fn measure_ours(args: &PeersArgs, data: Data, history: Option<&TempDir>, results: &mut Results) -> anyhow::Result<()> {
     let folder = data.folder(args)?;
     let cluster = Cluster::start(&args.run.bin, history.unwrap_or(&folder).path())?;
-    let buyers = Buyers::create(&cluster, folder.path())?;
-    let drop_id = buyers.drop_id.as_str();
-    let leader = Target { ports: vec![cluster.leader()?], tokens: &buyers.tokens, drop_id };
+    let buyers = Buyers::create(&cluster, args.buyers, folder.path())?;
+    let drop_id = &buyers.drop_id;
+    let leader = Target { ports: vec![cluster.leader()?], tokens: &buyers.tokens, drop_id: drop_id.clone() };
     let parts = cluster.parts()?;
     if data == Data::InMemory {
-        return measure(args, data, TO_THE_LEADER, &leader, Some(&buyers), &parts, results);
+        return measure(args, data, TO_THE_LEADER, &leader, Some(&buyers), &parts, results).map(drop);
     }
     let follower = cluster.ports().iter().copied().find(|port| *port != leader.ports[0]);
     let follower = follower.context("the cluster has one node")?;
@@ -251,28 +234,23 @@ fn measure_ours(args: &PeersArgs, data: Data, history: Option<&TempDir>, results
     }
     measure(args, data, TO_THE_LEADER, &leader, Some(&buyers), &parts, results)?;
     let all = Target { ports: cluster.ports().to_vec(), ..leader };
-    measure(args, data, THROUGH_ALL, &all, Some(&buyers), &parts, results)
+    measure(args, data, THROUGH_ALL, &all, Some(&buyers), &parts, results).map(drop)
 }
 
 fn measure_peer(args: &PeersArgs, data: Data, peer: &Peer, results: &mut Results) -> anyhow::Result<()> {
     let folder = data.folder(args)?;
-    let shop = peer.start(&PeerEnvironment { folder: folder.path(), connections: args.most_connections() })?;
+    let shop = peer.start(&PeerEnvironment { folder: folder.path(), hold: shop::LONGEST_HOLD })?;
     if peer.name == NO_STORE {
         let bare = ReadTarget { port: shop.address.port(), path: "/v1/drops/1", folder: folder.path() };
         measure_reads(args, peer.name, &bare, results)?;
     }
-    let tokens = tokens(folder.path())?;
-    let target = Target { ports: vec![shop.address.port()], tokens: &tokens, drop_id: "1" };
-    measure(args, data, peer.name, &target, None, &shop.parts(), results)
+    let tokens = buyers::tokens_for_peers(args.buyers, folder.path())?;
+    let target = Target { ports: vec![shop.address.port()], tokens: &tokens, drop_id: "1".to_owned() };
+    let acknowledged = measure(args, data, &peer.label()?, &target, None, &shop.parts(), results)?;
+    shop.check_books(acknowledged)
 }
 
-fn tokens(folder: &Path) -> anyhow::Result<PathBuf> {
-    let file = folder.join("tokens");
-    let tokens: Vec<String> = (0..BUYERS).map(shop::token).collect();
-    std::fs::write(&file, tokens.join("\n"))?;
-    Ok(file)
-}
-
+/// Returns how many purchases were acknowledged.
 fn measure(
     args: &PeersArgs,
     data: Data,
@@ -281,16 +259,18 @@ fn measure(
     buyers: Option<&Buyers<'_>>,
     parts: &[Part],
     results: &mut Results,
-) -> anyhow::Result<()> {
+) -> anyhow::Result<u64> {
+    let mut acknowledged = 0;
     for (number, connections) in args.connections.iter().copied().enumerate() {
         interrupt::check()?;
         let (duration, load) = (args.run.duration(), format!("{connections} connections{}", data.suffix()));
         let run = |what: &str| format!("{what}-{number}-{}", target.ports.len());
         let prepare = || buyers.map_or(Ok(()), |buyers| buyers.prepare(WARM_UP + duration));
         prepare()?;
-        wrk::buy(target, connections, WARM_UP, &run("warm-up"))?;
+        acknowledged += wrk::buy(target, connections, WARM_UP, &run("warm-up"))?.requests;
         let buy = || wrk::buy(target, connections, duration, &run("measured"));
         let (bought, spent) = processor::measure(parts, buy)?;
+        acknowledged += bought.requests;
         let rate = bought.per_second();
         eprintln!("  {name}, {load}: {rate:.0} purchases a second; µs for each: {}", spent.summary(bought.requests));
         results.record(&format!("purchases a second, {load}"), name, rate);
@@ -298,11 +278,12 @@ fn measure(
         if is_timed(name) {
             prepare()?;
             let p99_ms = schedule::p99_ms(target, connections, rate / 2.0, WARM_UP, duration, run("half"))?;
+            acknowledged += (rate / 2.0 * (WARM_UP + duration).as_secs_f64()) as u64;
             eprintln!("  {name}, {load}: 99 % take at most {p99_ms:.1} ms at half of that rate");
             results.record(&format!("p99 in ms at half of the rate, {load}"), name, p99_ms);
         }
     }
-    Ok(())
+    Ok(acknowledged)
 }
 
 fn measure_reads(args: &PeersArgs, name: &str, target: &ReadTarget<'_>, results: &mut Results) -> anyhow::Result<()> {
@@ -311,7 +292,7 @@ fn measure_reads(args: &PeersArgs, name: &str, target: &ReadTarget<'_>, results:
         wrk::reads_per_second(target, *connections, WARM_UP)?;
         let rate = wrk::reads_per_second(target, *connections, args.run.duration())?;
         eprintln!("  {name}, {connections} connections: {rate:.0} reads a second");
-        results.record(&format!("reads of one drop a second, {connections} connections"), name, rate);
+        results.record(&format!("{READS}, {connections} connections"), name, rate);
     }
     Ok(())
 }

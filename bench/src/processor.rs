@@ -44,6 +44,11 @@ impl Spent {
         each_us(busiest, purchases)
     }
 
+    /// The time of all parts together.
+    pub fn total(&self) -> Duration {
+        self.0.iter().map(|(_, time)| *time).sum()
+    }
+
     /// The microseconds of each part for a request.
     pub fn each_us(&self, requests: u64) -> impl Iterator<Item = f64> {
         self.0.iter().map(move |(_, time)| each_us(*time, requests))

@@ -152,7 +152,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let tokens = folder.path().join("tokens");
         std::fs::write(&tokens, "one\ntwo\n").unwrap();
-        let target = Target { ports: vec![port], tokens: &tokens, drop_id: "1" };
+        let target = Target { ports: vec![port], tokens: &tokens, drop_id: "1".to_owned() };
         let second = Duration::from_secs(1);
         // One answer in a thousand was slow, and a third of all buyers have waited for it.
         let p99 = p99_ms(&target, 1, 1_000.0, Duration::ZERO, second, "run".to_owned()).unwrap();

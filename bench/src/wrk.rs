@@ -2,6 +2,7 @@
 
 use std::path::Path;
 use std::process::Command;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, UNIX_EPOCH};
 
 use anyhow::{Context, ensure};
@@ -20,7 +21,7 @@ pub struct Target<'a> {
     pub ports: Vec<u16>,
     /// A file with one bearer token per line.
     pub tokens: &'a Path,
-    pub drop_id: &'a str,
+    pub drop_id: String,
 }
 
 impl Target<'_> {
@@ -107,7 +108,10 @@ pub fn repeat(requests: &Requests<'_>, connections: u32, duration: Duration) -> 
 
 /// Digits that differ between calls, for names and keys.
 pub fn unique_run() -> String {
-    UNIX_EPOCH.elapsed().unwrap_or_default().as_micros().to_string()
+    static LAST: AtomicU64 = AtomicU64::new(0);
+    // Two threads may ask in the same microsecond.
+    LAST.fetch_max(UNIX_EPOCH.elapsed().unwrap_or_default().as_micros() as u64, Ordering::Relaxed);
+    LAST.fetch_add(1, Ordering::Relaxed).to_string()
 }
 
 fn wrk(threads: u32, connections: u32, duration: Duration, script: &Path) -> Command {

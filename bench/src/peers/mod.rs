@@ -1,11 +1,17 @@
 //! The other stores, each started fresh and alone.
 
+pub mod books;
 pub mod postgres;
+mod redis;
 
 use std::net::SocketAddr;
 use std::path::Path;
 use std::process::Command;
+use std::time::Duration;
 
+use anyhow::Context;
+
+use self::redis::Server;
 use crate::process::{Process, StopSignal, find_program, free_addresses};
 use crate::processor::{Part, Role};
 use crate::shop::Kind;
@@ -13,41 +19,57 @@ use crate::shop::Kind;
 /// An implementation of the shop on another store.
 #[derive(Debug, Clone, Copy)]
 pub struct Peer {
+    /// Its name for `--only`. Where it has a `server`, the results name that in place of what precedes the comma.
     pub name: &'static str,
-    /// Required programs, and the Debian packages that contain them.
+    /// The Valkey or Redis that is its store, if that is installed.
+    server: Option<fn() -> Option<Server>>,
+    /// Other required programs, and the Debian packages that contain them.
     needs: &'static [(&'static str, &'static str)],
     start: fn(&PeerEnvironment<'_>) -> anyhow::Result<RunningShop>,
 }
 
 const POSTGRES: (&str, &str) = ("initdb", "postgresql");
 const REDIS: (&str, &str) = ("redis-server", "redis-server");
+const NOT_INSTALLED: &str = "not installed: apt-get install redis-server";
+
+/// What somebody would really run in place of a cluster.
+pub const REPLICATED: Peer =
+    Peer { name: "valkey or redis, replicated", server: Some(Server::valkey_or_redis), needs: &[], start: replicated };
 
 pub const PEERS: [Peer; 7] = [
+    REPLICATED,
+    Peer { name: "redis, one node, AOF always", server: Some(Server::redis), needs: &[], start: single_redis },
+    Peer { name: "postgres", server: None, needs: &[POSTGRES], start: |environment| shop_on_postgres(environment, 0) },
+    Peer {
+        name: "postgres, quorum of 3",
+        server: None,
+        needs: &[POSTGRES],
+        start: |environment| shop_on_postgres(environment, 2),
+    },
+    Peer { name: "redlock + postgres", server: None, needs: &[POSTGRES, REDIS], start: redlock },
+    Peer { name: "etcd, 3 members", server: None, needs: &[("etcd", "etcd-server")], start: etcd },
     Peer {
         name: "no store",
+        server: None,
         needs: &[],
         start: |environment| environment.start_shop(Kind::None, &[], &[], Vec::new()),
     },
-    Peer { name: "postgres", needs: &[POSTGRES], start: |environment| shop_on_postgres(environment, 0) },
-    Peer { name: "postgres, quorum of 3", needs: &[POSTGRES], start: |environment| shop_on_postgres(environment, 2) },
-    Peer { name: "redlock + postgres", needs: &[POSTGRES, REDIS], start: redlock },
-    Peer { name: "redis, AOF always", needs: &[REDIS], start: |environment| redis(environment, 0) },
-    Peer { name: "redis, a replica has it", needs: &[REDIS], start: |environment| redis(environment, 2) },
-    Peer { name: "etcd, 3 members", needs: &[("etcd", "etcd-server")], start: etcd },
 ];
 
 /// The environment in which a peer runs.
 pub struct PeerEnvironment<'a> {
     /// An empty folder for its data and logs.
     pub folder: &'a Path,
-    /// The most concurrent requests.
-    pub connections: u32,
+    /// How long a purchase holds its units, if the peer has holds.
+    pub hold: Duration,
 }
 
 /// A running server and its stores. Fields are dropped in this order: a primary waits for its replicas when it stops,
 /// so it must stop before them.
 pub struct RunningShop {
     pub address: SocketAddr,
+    /// The servers of the replicated peer, whose primary is the first.
+    pub replicas: Option<[SocketAddr; 3]>,
     web: Process,
     stores: Vec<Process>,
 }
@@ -57,17 +79,34 @@ impl RunningShop {
     pub fn parts(&self) -> Vec<Part> {
         self.stores.iter().map(|store| store.part(Role::Node)).chain([self.web.part(Role::Web)]).collect()
     }
+
+    /// Fails if the replicated peer lacks any of the purchases that it has acknowledged.
+    pub fn check_books(&self, acknowledged: u64) -> anyhow::Result<()> {
+        self.replicas.map_or(Ok(()), |servers| books::check(&servers, acknowledged))
+    }
 }
 
 impl Peer {
+    /// Its name in the results, with the server that runs and its version.
+    pub fn label(&self) -> anyhow::Result<String> {
+        let Some(server) = self.server else { return Ok(self.name.to_owned()) };
+        let (_, setting) = self.name.split_once(',').context("the name has no setting")?;
+        Ok(format!("{},{setting}", server().context(NOT_INSTALLED)?.name()?))
+    }
+
     /// Whether it is more than the web layer.
     pub fn has_store(&self) -> bool {
-        !self.needs.is_empty()
+        self.server.is_some() || !self.needs.is_empty()
     }
 
     /// The Debian packages that are missing on this machine.
     pub fn missing(&self) -> Vec<&'static str> {
-        self.needs.iter().filter(|(program, _)| find_program(program).is_none()).map(|(_, package)| *package).collect()
+        let programs = self.needs.iter().filter(|(program, _)| find_program(program).is_none());
+        let mut packages: Vec<&str> = programs.map(|(_, package)| *package).collect();
+        if self.server.is_some_and(|server| server().is_none()) {
+            packages.push(REDIS.1);
+        }
+        packages
     }
 
     pub fn start(&self, environment: &PeerEnvironment<'_>) -> anyhow::Result<RunningShop> {
@@ -94,7 +133,7 @@ impl PeerEnvironment<'_> {
         command.args(flags);
         let mut web = Process::start("shop", self.folder, StopSignal::Terminate, &command)?;
         web.wait_until_listening(at)?;
-        Ok(RunningShop { address: at, web, stores })
+        Ok(RunningShop { address: at, replicas: None, web, stores })
     }
 }
 
@@ -107,34 +146,25 @@ fn shop_on_postgres(environment: &PeerEnvironment<'_>, copies: usize) -> anyhow:
 fn redlock(environment: &PeerEnvironment<'_>) -> anyhow::Result<RunningShop> {
     let (at, mut stores) = postgres::start(environment.folder, 0)?;
     let [lock] = free_addresses()?;
-    stores.push(start_redis(environment.folder, "lock", lock, None)?);
+    stores.push(Server::redis().context(NOT_INSTALLED)?.start(environment.folder, "lock", lock, &[])?);
     environment.start_shop(Kind::Redlock, &[at], &["--lock".to_owned(), lock.to_string()], stores)
 }
 
-fn redis(environment: &PeerEnvironment<'_>, replicas: usize) -> anyhow::Result<RunningShop> {
-    let [at, first, second] = free_addresses()?;
-    let mut stores = vec![start_redis(environment.folder, "redis", at, None)?];
-    for (number, replica) in [first, second].into_iter().take(replicas).enumerate() {
-        stores.push(start_redis(environment.folder, &format!("replica-{number}"), replica, Some(at))?);
-    }
-    let kind = if replicas == 0 { Kind::Redis } else { Kind::RedisReplica };
-    environment.start_shop(kind, &[at], &["--pool".to_owned(), environment.connections.to_string()], stores)
+fn single_redis(environment: &PeerEnvironment<'_>) -> anyhow::Result<RunningShop> {
+    let [at] = free_addresses()?;
+    let store = Server::redis().context(NOT_INSTALLED)?.start(environment.folder, "redis", at, &[])?;
+    environment.start_shop(Kind::Redis, &[at], &[], vec![store])
 }
 
-/// Redis, which syncs its log before it responds.
-fn start_redis(folder: &Path, name: &str, at: SocketAddr, primary: Option<SocketAddr>) -> anyhow::Result<Process> {
-    let data = folder.join(name);
-    std::fs::create_dir(&data)?;
-    let mut command = Command::new(find_program("redis-server").expect("missing programs were reported before"));
-    command.args(["--bind", "127.0.0.1", "--port", &at.port().to_string(), "--save", ""]).arg("--dir").arg(data);
-    // Replicas are synchronised at once, and not after five seconds.
-    command.args(["--appendonly", "yes", "--appendfsync", "always", "--repl-diskless-sync-delay", "0"]);
-    if let Some(primary) = primary {
-        command.arg("--replicaof").arg(format!("{} {}", primary.ip(), primary.port()));
-    }
-    let mut redis = Process::start(name, folder, StopSignal::Terminate, &command)?;
-    redis.wait_until_listening(at)?;
-    Ok(redis)
+fn replicated(environment: &PeerEnvironment<'_>) -> anyhow::Result<RunningShop> {
+    let servers = Server::valkey_or_redis().context(NOT_INSTALLED)?.start_with_replicas(environment.folder)?;
+    let flags = ["--hold-seconds".to_owned(), environment.hold.as_secs().to_string()];
+    let mut shop = environment.start_shop(Kind::Replicated, &servers.addresses[..1], &flags, servers.processes)?;
+    shop.replicas = Some(servers.addresses);
+
+    // A replica that does not follow would make this a run of two nodes.
+    shop.check_books(0)?;
+    Ok(shop)
 }
 
 fn etcd(environment: &PeerEnvironment<'_>) -> anyhow::Result<RunningShop> {

@@ -9,10 +9,12 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context, ensure};
 
+use crate::account::open_account;
 use crate::cluster::Cluster;
-use crate::pages::sale::{open_account, open_drop};
+use crate::pages::sale::open_drop;
 use crate::processor::{self, Part};
 use crate::results::Results;
+use crate::shop::LONGEST_HOLD;
 use crate::{RunArgs, interrupt};
 use server::Pretix;
 use visits::{Goal, Sale};
@@ -65,7 +67,7 @@ fn measure_ours(run: &RunArgs, load: Load, results: &mut Results) -> anyhow::Res
     let port = cluster.leader()?;
     let (_, creator) = open_account(port, "creator", "creator")?;
     let next_sale = || {
-        let drop_id = open_drop(port, &creator, "Lantern", 1_000_000_000)?;
+        let drop_id = open_drop(port, &creator, "Lantern", 1_000_000_000, LONGEST_HOLD)?;
         // A follower may not have the drop yet.
         for port in cluster.ports() {
             crate::http::Request::get(&format!("/v1/drops/{drop_id}?consistency=linearizable")).send(*port, 200)?;

@@ -1,17 +1,19 @@
 //! The purchase endpoint, `POST /v1/orders`, implemented on other stores.
 //!
 //! Each request verifies a bearer token, parses JSON, takes units of one hot drop unless it is sold out or the buyer
-//! has reached the limit, and stores and returns the order. A Live Drops node does more: it also stores idempotency
-//! keys, expires holds, and updates events and search. So the comparison favours the other stores.
+//! has reached the limit, and stores and returns the order. Only the replicated peer also stores idempotency keys and
+//! expires holds. A Live Drops node does still more, such as updating search, so the comparison favours the others.
 
 mod etcd;
 mod postgres;
 mod redis;
 mod redlock;
+mod replicated;
 
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
 
 use anyhow::Context;
 use axum::extract::{Path, State};
@@ -27,7 +29,9 @@ use serde::{Deserialize, Serialize};
 /// Signs the tokens of this benchmark only.
 const SECRET: &[u8] = b"a public secret for the benchmark";
 /// More than any run sells: the stock of the drop, and the limit per buyer.
-const UNLIMITED_STOCK: i64 = 1_000_000_000;
+pub const UNLIMITED_STOCK: i64 = 1_000_000_000;
+/// The longest that a drop can have: none ends during a run.
+pub const LONGEST_HOLD: Duration = Duration::from_hours(24);
 
 #[derive(Debug, Args)]
 pub struct ShopArgs {
@@ -44,6 +48,9 @@ pub struct ShopArgs {
     /// Connections to the store
     #[arg(long, default_value_t = 16)]
     pool: usize,
+    /// When the holds of the replicated store expire
+    #[arg(long, default_value_t = LONGEST_HOLD.as_secs())]
+    hold_seconds: u64,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
@@ -53,8 +60,8 @@ pub enum Kind {
     Postgres,
     Redlock,
     Redis,
-    /// Acknowledged when a replica has it.
-    RedisReplica,
+    /// Valkey or Redis, which acknowledges when a replica has the purchase.
+    Replicated,
     Etcd,
 }
 
@@ -127,6 +134,7 @@ enum Store {
     Postgres(postgres::Postgres),
     Redlock(redlock::Redlock),
     Redis(redis::Redis),
+    Replicated(replicated::Replicated),
     Etcd(etcd::Etcd),
 }
 
@@ -164,7 +172,8 @@ async fn place_order(State(shop): State<Arc<Shop>>, headers: HeaderMap, Json(req
         return StatusCode::UNPROCESSABLE_ENTITY.into_response();
     }
     let PlaceOrder { drop_id, quantity } = request;
-    match shop.store.buy(&buyer_id, quantity.into()).await {
+    let key = headers.get("idempotency-key").and_then(|key| key.to_str().ok()).unwrap_or_default();
+    match shop.store.buy(&buyer_id, quantity.into(), key).await {
         Ok(PurchaseOutcome::Placed(id)) => {
             let order = Order { id, drop_id, buyer_id, quantity, status: "reserved" };
             (StatusCode::CREATED, Json(order)).into_response()
@@ -199,17 +208,21 @@ impl Store {
                 Store::Redlock(redlock::Redlock::open(lock, at()?, args.pool).await?)
             }
             Kind::Redis => Store::Redis(redis::Redis::open(at()?).await?),
-            Kind::RedisReplica => Store::Redis(redis::Redis::with_replica(at()?, args.pool).await?),
+            Kind::Replicated => {
+                let hold = Duration::from_secs(args.hold_seconds);
+                Store::Replicated(replicated::Replicated::open(at()?, hold).await?)
+            }
             Kind::Etcd => Store::Etcd(etcd::Etcd::open(&args.at).await?),
         })
     }
 
-    async fn buy(&self, buyer: &str, units: i64) -> anyhow::Result<PurchaseOutcome> {
+    async fn buy(&self, buyer: &str, units: i64, key: &str) -> anyhow::Result<PurchaseOutcome> {
         match self {
             Store::None(orders) => Ok(PurchaseOutcome::Placed(orders.fetch_add(1, Ordering::Relaxed).to_string())),
             Store::Postgres(postgres) => postgres.buy(buyer, units).await,
             Store::Redlock(redlock) => redlock.buy(buyer, units).await,
             Store::Redis(redis) => redis.buy(buyer, units).await,
+            Store::Replicated(replicated) => replicated.buy(buyer, units, key).await,
             Store::Etcd(etcd) => etcd.buy(buyer, units).await,
         }
     }

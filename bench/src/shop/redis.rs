@@ -1,12 +1,10 @@
 //! Stock and orders in Redis: one script per purchase.
 
 use std::net::SocketAddr;
-use std::sync::atomic::{AtomicUsize, Ordering};
 
 use ::redis::aio::MultiplexedConnection;
 use ::redis::io::tcp::TcpSettings;
-use ::redis::{AsyncConnectionConfig, Client, IntoConnectionInfo, Script, cmd, pipe};
-use tokio::sync::Mutex;
+use ::redis::{AsyncConnectionConfig, Client, IntoConnectionInfo, Script, cmd};
 
 use super::{PurchaseOutcome, UNLIMITED_STOCK};
 
@@ -26,45 +24,21 @@ const BUY: &str = "
 
 pub struct Redis {
     buy: Script,
-    connections: Connections,
-}
-
-enum Connections {
     /// All purchases share one connection, and the syncs of the log.
-    Shared(MultiplexedConnection),
-    /// `WAIT` blocks its connection until a replica has all earlier writes, so a pool is needed.
-    Pool(Vec<Mutex<MultiplexedConnection>>, AtomicUsize),
+    connection: MultiplexedConnection,
 }
 
 impl Redis {
     pub async fn open(at: SocketAddr) -> anyhow::Result<Self> {
-        Ok(Redis { buy: Script::new(BUY), connections: Connections::Shared(connect_and_initialize(at).await?) })
-    }
-
-    pub async fn with_replica(at: SocketAddr, connections: usize) -> anyhow::Result<Self> {
-        // Ready when a replica has the first write.
-        let () = cmd("WAIT").arg(1).arg(0).query_async(&mut connect_and_initialize(at).await?).await?;
-        let mut pool = Vec::with_capacity(connections);
-        for _ in 0..connections {
-            pool.push(Mutex::new(connect(at).await?));
-        }
-        Ok(Redis { buy: Script::new(BUY), connections: Connections::Pool(pool, AtomicUsize::new(0)) })
+        let mut connection = connect(at).await?;
+        let () = cmd("SET").arg("available").arg(UNLIMITED_STOCK).query_async(&mut connection).await?;
+        Ok(Redis { buy: Script::new(BUY), connection })
     }
 
     pub async fn buy(&self, buyer: &str, units: i64) -> anyhow::Result<PurchaseOutcome> {
         let mut call = self.buy.prepare_invoke();
         call.arg(buyer).arg(units).arg(UNLIMITED_STOCK);
-        let order: i64 = match &self.connections {
-            Connections::Shared(connection) => call.invoke_async(&mut connection.clone()).await?,
-            Connections::Pool(pool, next) => {
-                let place = next.fetch_add(1, Ordering::Relaxed) % pool.len();
-                let mut connection = pool[place].lock().await;
-                let (order, replicas): (i64, u32) =
-                    pipe().invoke_script(&call).cmd("WAIT").arg(1).arg(0).query_async(&mut *connection).await?;
-                anyhow::ensure!(replicas >= 1, "no replica has the purchase");
-                order
-            }
-        };
+        let order: i64 = call.invoke_async(&mut self.connection.clone()).await?;
         Ok(match order {
             -1 => PurchaseOutcome::LimitReached,
             0 => PurchaseOutcome::SoldOut,
@@ -80,12 +54,4 @@ pub async fn connect(at: SocketAddr) -> anyhow::Result<MultiplexedConnection> {
     let client = Client::open(address.set_tcp_settings(TcpSettings::default().set_nodelay(true)))?;
     let config = AsyncConnectionConfig::new().set_response_timeout(None);
     Ok(client.get_multiplexed_async_connection_with_config(&config).await?)
-}
-
-/// A connection to a Redis that has the stock and the script.
-async fn connect_and_initialize(at: SocketAddr) -> anyhow::Result<MultiplexedConnection> {
-    let mut connection = connect(at).await?;
-    let () = cmd("SET").arg("available").arg(UNLIMITED_STOCK).query_async(&mut connection).await?;
-    Script::new(BUY).prepare_invoke().load_async(&mut connection).await?;
-    Ok(connection)
 }
