@@ -7,7 +7,7 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: help linux set-up build profile dist dist-test harness bin demo demo-build screenshots package release container-test archive-test go-live-test recipes-test check format clippy simulation-clippy other-workspaces lint test test-all countries proto scenarios jepsen simulation simulation-build simulation-test decoders random-test ledger injected-bugs bench bench-peers instructions
+.PHONY: help linux set-up build profile dist dist-test harness bin demo demo-build screenshots package release container-test archive-test go-live-test recipes-test check format clippy simulation-clippy other-workspaces lint test test-all countries proto scenarios jepsen simulation simulation-build simulation-test decoders random-test ledger injected-bugs bench bench-growth bench-peers instructions
 
 # Absolute, so that the other workspaces (bench, simulation) share what is compiled.
 export CARGO_TARGET_DIR ?= $(CURDIR)/target
@@ -199,12 +199,15 @@ bench: build ## benchmarks every workload in three rounds and writes a table, JS
 	@scripts/set-up bench || true
 	@$(call measure,workloads,release) $(BENCH)
 
+bench-growth: build ## times pages, API and livedropctl in a small and a large shop, sorted by growth; GROWTH="--help" lists the options
+	@$(call measure,growth,release) $(GROWTH)
+
 instructions: build ## counts the instructions of the most frequent requests; BESIDE=DIR compares with other binaries; needs valgrind
 	@scripts/instructions.py $(BESIDE) $(bin) $(INSTRUCTIONS)
 
 # What is missing is found before minutes of compiling. PROFILE=release saves the build with link-time optimisation.
 PROFILE = dist
-bench-peers: ## compares purchases with the same shop on Postgres, Redis and etcd, or pages with pretix (PEERS=--pretix); PEERS="--help" lists the options
+bench-peers: ## compares purchases with the same shop on Valkey or Redis, Postgres and etcd, or pages with pretix (PEERS=--pretix); PEERS="--help" lists the options
 	@scripts/set-up $(if $(filter --pretix,$(PEERS)),pretix,peers)
 	@$(MAKE) --no-print-directory $(PROFILE:release=build)
 	@$(call measure,peers,$(PROFILE)) $(PEERS)

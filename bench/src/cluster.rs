@@ -1,4 +1,4 @@
-//! A new cluster of three nodes on this machine.
+//! A new cluster on this machine.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -9,8 +9,6 @@ use serde_json::Value;
 use crate::process::{Process, StopSignal, consecutive_free_ports};
 use crate::processor::{Part, Role};
 
-const NODES: u16 = 3;
-
 pub struct Cluster {
     ctl: PathBuf,
     ports: Vec<u16>,
@@ -20,23 +18,29 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Starts the nodes with the programs in `bin`. Their data goes to `folder`; an earlier cluster there goes on.
+    /// Starts three nodes with the programs in `bin`. Their data goes to `folder`; an earlier cluster there goes on.
     pub fn start(bin: &Path, folder: &Path) -> anyhow::Result<Self> {
+        Self::with_nodes(3, &[], bin, folder)
+    }
+
+    /// `options` are environment variables of the nodes.
+    pub fn with_nodes(count: u16, options: &[(&str, &str)], bin: &Path, folder: &Path) -> anyhow::Result<Self> {
         // Half of the ports are for clients, half for the nodes themselves. They are a part of a cluster's data.
         let port = folder.join("port");
         let first = match std::fs::read_to_string(&port) {
             Ok(first) => first.parse::<u16>()?,
-            Err(_) => consecutive_free_ports(2 * NODES)?,
+            Err(_) => consecutive_free_ports(2 * count)?,
         };
         std::fs::write(port, first.to_string())?;
         let nodes = folder.join("nodes");
         let mut command = Command::new(bin.join("livedropd"));
-        command.args(["demo", "--empty", "--nodes", &NODES.to_string()]).arg("--dir").arg(&nodes);
-        command.args(["--http-base", &first.to_string(), "--peer-base", &(first + NODES).to_string()]);
+        command.args(["demo", "--empty", "--nodes", &count.to_string()]).arg("--dir").arg(&nodes);
+        command.args(["--http-base", &first.to_string(), "--peer-base", &(first + count).to_string()]);
+        command.envs(options.iter().copied());
         let mut demo = Process::start("demo", folder, StopSignal::Terminate, &command)?;
         let log = demo.log();
         demo.wait_until("it was ready", || log.read().lines().any(|line| line.starts_with("ready")))?;
-        Ok(Cluster { ctl: bin.join("livedropctl"), ports: (first..first + NODES).collect(), nodes, _demo: demo })
+        Ok(Cluster { ctl: bin.join("livedropctl"), ports: (first..first + count).collect(), nodes, _demo: demo })
     }
 
     pub fn ports(&self) -> &[u16] {
@@ -50,12 +54,12 @@ impl Cluster {
 
     /// The nodes' processes.
     pub fn parts(&self) -> anyhow::Result<Vec<Part>> {
-        let part = |id: u16| {
+        let part = |id: usize| {
             let name = format!("node-{id}");
             let pid = std::fs::read_to_string(self.nodes.join(format!("{name}.pid")))?.trim().parse()?;
             anyhow::Ok(Part { name, pid, role: Role::Node })
         };
-        (1..=NODES).map(part).collect()
+        (1..=self.ports.len()).map(part).collect()
     }
 
     /// The HTTP port of the leader.

@@ -1,11 +1,13 @@
-//! Benchmarks Live Drops: its own workloads (`make bench`), and a comparison of its purchase endpoint with
-//! implementations on other stores, or of its pages with pretix (`make bench-peers`).
+//! Benchmarks Live Drops: its own workloads (`make bench`), how their costs grow with a shop (`make bench-growth`), and
+//! a comparison of its purchase endpoint with implementations on other stores, or of its pages with pretix
+//! (`make bench-peers`).
 
 mod account;
 mod browser;
 mod buyers;
 mod cluster;
 mod expiry;
+mod growth;
 mod http;
 mod interrupt;
 mod machine;
@@ -48,13 +50,15 @@ struct Cli {
 enum Command {
     /// Runs every workload of `livedropctl bench` and the pages on a new cluster, round after round
     Workloads(workloads::WorkloadsArgs),
+    /// Times pages, the API and `livedropctl` in a small shop and in one with ten times the data, and sorts by growth
+    Growth(growth::GrowthArgs),
     /// Buys from a new cluster and from the same shop on other stores, in turn, round after round
     Peers(peer_comparison::PeersArgs),
     /// Serves the purchase endpoint with another store, for `peers`
     Shop(shop::ShopArgs),
 }
 
-/// The arguments of both measurements.
+/// The arguments of all measurements.
 #[derive(Debug, Args)]
 struct RunArgs {
     /// The folder with livedropd and livedropctl
@@ -116,6 +120,7 @@ impl RunArgs {
 async fn main() -> anyhow::Result<()> {
     match Cli::parse().command {
         Command::Workloads(args) => interrupt::run_interruptible(move || workloads::run(&args)).await,
+        Command::Growth(args) => interrupt::run_interruptible(move || growth::run(&args)).await,
         Command::Peers(args) => interrupt::run_interruptible(move || peer_comparison::run(&args)).await,
         Command::Shop(args) => shop::serve(args).await,
     }

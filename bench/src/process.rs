@@ -65,6 +65,7 @@ impl Process {
         let output = File::create(&log)?;
         let mut whole = Command::new("setpriv");
         whole.arg(stop_signal.setpriv_flag()).arg(command.get_program()).args(command.get_args());
+        whole.envs(command.get_envs().filter_map(|(name, value)| Some((name, value?))));
         whole.current_dir(command.get_current_dir().unwrap_or(Path::new(".")));
         whole.stdin(Stdio::null()).stdout(output.try_clone()?).stderr(output);
         let child = whole.spawn().with_context(|| format!("{name} cannot be started"))?;

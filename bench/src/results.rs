@@ -52,6 +52,11 @@ impl Row {
     }
 }
 
+pub fn median(numbers: Vec<f64>) -> f64 {
+    let (_, median, _) = spread(numbers);
+    median
+}
+
 /// The minimum, median and maximum of at least one number.
 fn spread(mut numbers: Vec<f64>) -> (f64, f64, f64) {
     numbers.sort_by(f64::total_cmp);
