@@ -120,6 +120,18 @@ async fn a_sign_in_link_asks_visitors_from_other_sites_than_the_operators() {
 }
 
 #[tokio::test]
+async fn a_sign_in_link_asks_visitors_from_any_other_site_if_the_operators_is_not_known() {
+    let shop = sample_shop().await;
+    for (from, is_asked) in [("cross-site", true), ("none", true), ("same-site", false)] {
+        let headers = [("sec-fetch-site", from), ("referer", "https://club.example/")];
+        let mut browser = Browser::new(&shop);
+        let page = open(&mut browser, Method::GET, &new_link(&shop).await, &headers).await;
+        assert_eq!(page.text.contains(QUESTION), is_asked, "{from}");
+        assert_eq!(is_kim(&mut browser).await, !is_asked, "{from}");
+    }
+}
+
+#[tokio::test]
 async fn sign_in_links_to_the_operators_site_except_for_sellers_and_operators() {
     let shop = sample_shop().await;
     let mut browser = with_own_site(&shop);

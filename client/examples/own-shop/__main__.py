@@ -29,7 +29,8 @@ def main() -> None:
     options = parser.parse_args()
 
     server = Server(("127.0.0.1", options.port), Pages)
-    url = f"http://localhost:{server.server_port}"
+    # On the same host as the demo, its members are signed in without a question, as with `shop.sign_in_url`.
+    url = f"http://127.0.0.1:{server.server_port}"
     nodes = options.nodes.split(",")
     if "CUSTOMERS_KEY" in os.environ or "SELLER_KEY" in os.environ:
         live_drops = LiveDrops(nodes, os.environ["CUSTOMERS_KEY"], os.environ["SELLER_KEY"])

@@ -49,7 +49,7 @@ pub async fn show(
 
     let is_expected = match context.account() {
         Some(account) => account.id == link.account.id,
-        None => context.branding().own_site().is_none_or(|site| comes_from(site, &headers)),
+        None => comes_from(context.branding().own_site(), &headers),
     };
     if is_expected && is_navigation(&method, &headers) {
         return sign_in(&context, &token, &link).await;
@@ -97,9 +97,10 @@ fn is_navigation(method: &Method, headers: &HeaderMap) -> bool {
     method == Method::GET && is_document && !is_speculative
 }
 
-/// Whether the visitor comes from the operator's site, or from the shop's own domain. Programs do not say.
-fn comes_from(site: &OwnSite, headers: &HeaderMap) -> bool {
+/// Whether the visitor comes from the operator's site, if the shop knows it, or from the shop's own domain. Programs do not
+/// say.
+fn comes_from(site: Option<&OwnSite>, headers: &HeaderMap) -> bool {
     let is_near = headers.get("sec-fetch-site").is_none_or(|from| from == "same-site" || from == "same-origin");
     let referrer = headers.get(header::REFERER).and_then(|referrer| referrer.to_str().ok());
-    is_near || referrer.is_some_and(|referrer| referrer.starts_with(site.home()))
+    is_near || site.zip(referrer).is_some_and(|(site, referrer)| referrer.starts_with(site.home()))
 }
