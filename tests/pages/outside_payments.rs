@@ -53,6 +53,10 @@ async fn a_winner_is_sent_to_the_sellers_checkout_and_is_not_told_that_nothing_w
     shop.advance(HOLD_MS);
     shop.do_due_work();
     assert_page(&ada.get(ORDER).await, 200, &["If you have paid"], &["not charged", "/again", "mira.example/pay"]);
+
+    let takedown = json!({"ground": "terms", "reason": "A copy."});
+    shop.call(shop.operator_token(0), "PUT /v1/admin/takedowns/drp_own", takedown).await;
+    assert_page(&ada.get(ORDER).await, 200, &["If you have paid"], &["not charged"]);
 }
 
 #[tokio::test]

@@ -116,6 +116,9 @@ pub struct OrderNames {
     /// The name that the buyer's account has now. Absent if that was closed, or has no name.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub buyer_name: Option<String>,
+    /// Whether its drop has a `checkout_url`. It is also known of a drop that was taken down.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_own_checkout: bool,
 }
 
 impl OrderNames {
@@ -128,6 +131,7 @@ impl OrderNames {
             lines: Vec::new(),
             drop_title: None,
             buyer_name: None,
+            has_own_checkout: false,
         }
     }
 }

@@ -62,6 +62,7 @@ pub async fn render(context: &RequestContext, order: Order, onward: Onward) -> R
         delivery.extend(confirmation::promise(context, &order, drop));
     }
 
+    let may_have_own_checkout = drop.as_ref().is_none_or(|drop| drop.checkout_url.is_some());
     Page::render(&MailedPage {
         frame,
         reference: order_reference(&order.id),
@@ -70,7 +71,7 @@ pub async fn render(context: &RequestContext, order: Order, onward: Onward) -> R
         photo_shape: photo_shape(context, &lines),
         lines,
         sums: Sums::without_country(&order),
-        steps: steps(&order, drop.as_ref(), context.current_time()),
+        steps: steps(&order, may_have_own_checkout, context.current_time()),
         onward,
         order,
     })

@@ -69,6 +69,11 @@ impl NameLookup {
         self.0.get(order_id).map_or(current, |names| names.seller.as_str()).to_owned()
     }
 
+    /// Whether an order is paid in its seller's own checkout.
+    pub fn has_own_checkout(&self, order_id: &str) -> bool {
+        self.0.get(order_id).is_some_and(|names| names.has_own_checkout)
+    }
+
     /// The email address at which the seller of an order can be reached now.
     pub fn seller_email(&self, order_id: &str) -> Option<&str> {
         self.0.get(order_id)?.seller_email.as_deref()

@@ -178,7 +178,8 @@ impl OrderFragment {
         let is_taken_down = drop.as_ref().is_none_or(|drop| drop.taken_down || Cart::new(&order, drop).is_blocked());
         // The hold goes on, but it is no promise while the order cannot be paid.
         let is_unavailable = is_reserved && is_taken_down;
-        let steps = if is_unavailable { Vec::new() } else { steps(&order, drop.as_ref(), now) };
+        let has_own_checkout = names.has_own_checkout(&order.id);
+        let steps = if is_unavailable { Vec::new() } else { steps(&order, has_own_checkout, now) };
         Ok(OrderFragment {
             frame: context.frame(),
             title: if is_unavailable {
@@ -206,7 +207,7 @@ impl OrderFragment {
             may_be_charged: may_be_charged(&order),
             has_receipt: has_receipt(&order),
             seller_contact: names.seller_email(&order.id).map(contact),
-            has_own_checkout: own_checkout.is_some(),
+            has_own_checkout,
             own_checkout: if is_reserved && !is_taken_down { own_checkout } else { None },
             steps,
             checkout,

@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 use livedrop_proto::rest::checks::CARD_LIMIT_REACHED;
 use livedrop_proto::rest::discounts::CODE_ALREADY_USED;
-use livedrop_proto::rest::models::{Drop, Order};
+use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::orders::{Dispute, OrderStatus, PaymentStatus};
 use livedrop_proto::rest::payment_methods::{AMOUNT_OUT_OF_RANGE, METHOD_CHANGED, METHOD_NOT_OFFERED, NOT_APPROVED};
 
@@ -24,7 +24,7 @@ fn step(class: &'static str, title: &'static str, detail: impl Into<String>) -> 
 }
 
 /// The steps of an order, oldest first.
-pub fn steps(order: &Order, drop: Option<&Drop>, now: Timestamp) -> Vec<Step> {
+pub fn steps(order: &Order, may_have_own_checkout: bool, now: Timestamp) -> Vec<Step> {
     use OrderStatus::*;
     let held = match order.status {
         // How long it is held counts down above.
@@ -86,7 +86,7 @@ pub fn steps(order: &Order, drop: Option<&Drop>, now: Timestamp) -> Vec<Step> {
             let title = if order.status == Expired { t("order-time-ran-out") } else { t("order-cancelled") };
             let charge = if may_be_charged(order) {
                 t("order-charge-checked")
-            } else if drop.is_some_and(|drop| drop.checkout_url.is_some()) {
+            } else if may_have_own_checkout {
                 // Only the seller knows what her checkout has charged.
                 ""
             } else {
@@ -199,7 +199,7 @@ mod tests {
         use OrderStatus::*;
         let now = format::parse_time("2026-11-23T13:20:00.000Z").expect("a valid timestamp");
         for status in [Reserved, Paying, Confirmed, Failed, Expired, Cancelled, Refunding, Refunded] {
-            let steps = steps(&order(status), None, now);
+            let steps = steps(&order(status), false, now);
             let count = |class| steps.iter().filter(|step| step.class == class).count();
             let goes_on = matches!(status, Reserved | Paying | Refunding);
             assert_eq!(count("now"), usize::from(goes_on), "{status:?}");
@@ -227,7 +227,7 @@ mod tests {
 
     fn details(order: &Order) -> Vec<String> {
         let now = format::parse_time("2026-11-23T13:20:00.000Z").expect("a valid timestamp");
-        steps(order, None, now).into_iter().map(|step| step.detail).collect()
+        steps(order, false, now).into_iter().map(|step| step.detail).collect()
     }
 
     #[test]
@@ -259,7 +259,7 @@ mod tests {
         };
         let now = format::parse_time("2026-11-23T13:20:00.000Z").expect("a valid timestamp");
         for (done_at, class) in [(None, "later"), (Some("2026-11-23T13:19:30.000Z"), "done")] {
-            let steps = steps(&paid(OrderStatus::Confirmed, PaymentStatus::Charged, vec![refund(done_at)]), None, now);
+            let steps = steps(&paid(OrderStatus::Confirmed, PaymentStatus::Charged, vec![refund(done_at)]), false, now);
             assert_eq!(steps.last().map(|step| step.class), Some(class));
         }
     }
@@ -275,7 +275,7 @@ mod tests {
         ] {
             let mut order = paid(OrderStatus::Failed, PaymentStatus::NotCharged, vec![]);
             order.payment.as_mut().expect("it has one").declined = Some(code.to_owned());
-            let last = steps(&order, None, now).pop().expect("there are steps");
+            let last = steps(&order, false, now).pop().expect("there are steps");
             assert!(last.title == title && last.detail.contains(words), "{last:?}");
         }
     }

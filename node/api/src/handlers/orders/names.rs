@@ -71,5 +71,6 @@ fn load(
     let buyer = livedrop_domain::people::accounts::get(view, order.buyer_id)?.filter(|buyer| buyer.closed_at.is_none());
     found.buyer_name = buyer.as_ref().and_then(chosen_name).map(str::to_owned);
     found.seller_email = seller_email(view, drop)?;
+    found.has_own_checkout = drop.options.checkout_url.is_some();
     Ok(Some(found))
 }
