@@ -131,6 +131,41 @@ async fn a_sku_names_the_variant_of_a_new_item() {
 }
 
 #[tokio::test]
+async fn a_later_run_sells_the_same_units_under_the_key_of_the_first() {
+    let ada = Seller::new().await;
+    let mug = ada.create("Mug", json!({"sku": "MUG-1"})).await;
+    let first = ada.publish(json!({"product_id": mug, "stock": 10})).await;
+    let end = format!("/v1/drops/{}/end", first["id"].as_str().unwrap());
+    ada.node.post(&end, json!({})).token(&ada.token).send().await.expect(200);
+    ada.edit(&mug, json!({"sku": "MUG-2"})).await.expect(200);
+
+    let second = ada.publish(json!({"product_id": mug, "stock": 10, "from_shelf": 10, "repeats": first["id"]})).await;
+    assert_eq!((&second["items"][0]["sku"], &second["item_details"][0]["variant"]), (&json!("MUG-1"), &Value::Null));
+    assert_eq!(ada.sell(&second, "MUG-1", "1").await["lines"][0]["product_sku"], "MUG-2");
+}
+
+#[tokio::test]
+async fn a_duplicate_has_the_present_price_of_a_product_with_a_sku() {
+    let ada = Seller::new().await;
+    let mug = ada.create("Mug", json!({"sku": "MUG-1"})).await;
+    let first = ada.publish(json!({"product_id": mug, "stock": 10})).await;
+    ada.edit(&mug, json!({"price": euros(2_500)})).await.expect(200);
+
+    let duplicate = format!("/v1/drops/{}/duplicate", first["id"].as_str().unwrap());
+    let copy = ada.node.post(&duplicate, json!({})).token(&ada.token).send().await.expect(201).json();
+    assert_eq!(copy["item_details"][0]["price"], euros(2_500));
+}
+
+#[tokio::test]
+async fn a_variant_with_another_sku_does_not_take_over_from_the_one_in_its_place() {
+    let ada = Seller::new().await;
+    let id = ada.jacket().await;
+    let drop = ada.publish(json!({"product_id": id, "items": [{"sku": "DJ-S", "stock": 2}]})).await;
+    ada.skus_after(&id, json!([{"name": "XL", "sku": "DJ-XL"}, {"name": "M"}])).await;
+    assert_ne!(ada.sell(&drop, "DJ-S", "1").await["lines"][0]["product_sku"], "DJ-XL");
+}
+
+#[tokio::test]
 async fn an_order_keeps_the_sku_that_it_was_sold_with_and_an_item_keeps_its_key() {
     let ada = Seller::new().await;
     let id = ada.create("Jacket", json!({"variants": [{"name": "S"}, {"name": "M"}]})).await;

@@ -16,7 +16,7 @@ use livedrop_proto::rest::moves::UnitsFrom;
 use livedrop_proto::rest::planning::DuplicateDrop;
 use livedrop_translations::text;
 
-use super::items::{Known, load_products};
+use super::items::{Known, has_terms_for_keys, load_products};
 use super::schedule::{self, Copied};
 use super::{load_product, options, parse_id, shifted_dates};
 use crate::body::Json;
@@ -110,6 +110,17 @@ fn copied_terms(view: &dyn View, original: &Drop, items: &[ItemUnits]) -> Result
     for terms in &mut all {
         if let Some(product) = with_one_class.get(&terms.product_id) {
             terms.tax_class = product.tax_class;
+        }
+    }
+
+    // A SKU must not keep a copy at the old price, where a drop of the same product without it would get the present one.
+    if original.options.price.is_none()
+        && has_terms_for_keys(original)
+        && let Some(product) = products::get(view, original.product_id)?
+        && product.skus().next().is_some()
+    {
+        for terms in &mut all {
+            terms.price = product.price_of(terms.variant.as_deref().unwrap_or_default());
         }
     }
 

@@ -104,6 +104,15 @@ pub fn only_sku(
     Ok(sku.unwrap_or_else(|| DEFAULT_SKU.to_owned()))
 }
 
+/// The item with the [`only_sku`] as a request would list it, unless its terms follow without that. It names its product, so
+/// that its key is not taken for the name of a variant.
+pub fn only_item(sku: &str, cover: Cover, known: &Known) -> Option<NewDropItem> {
+    if sku == DEFAULT_SKU || known.terms.iter().any(|terms| terms.sku == sku) {
+        return None;
+    }
+    Some(NewDropItem::builder().sku(sku).product_id(cover.product_id.to_string()).build())
+}
+
 /// Add items to a drop, and change those that it has.
 pub async fn add(
     State(state): State<AppState>,
@@ -221,8 +230,23 @@ fn plain_item(item: &NewItem) -> NewDropItem {
 
 /// Whether a drop without item terms would sell the item in the same way.
 fn is_plain(terms: &ItemTerms, cover: Cover) -> bool {
-    terms.price == cover.price
-        && terms.variant.as_deref().unwrap_or(DEFAULT_SKU) == trim_invisible(&terms.sku)
+    is_named_by_key(terms) && has_plain_terms(terms, cover)
+}
+
+/// Whether a drop has item terms only because its keys are not the names of its variants, as when they are SKUs.
+pub fn has_terms_for_keys(drop: &Drop) -> bool {
+    let all = drop.item_terms();
+    let cover = Cover::of(drop);
+    !all.iter().all(is_named_by_key) && all.iter().all(|terms| has_plain_terms(terms, cover))
+}
+
+fn is_named_by_key(terms: &ItemTerms) -> bool {
+    terms.variant.as_deref().unwrap_or(DEFAULT_SKU) == trim_invisible(&terms.sku)
+}
+
+fn has_plain_terms(terms: &ItemTerms, cover: Cover) -> bool {
+    terms.product_id == cover.product_id
+        && terms.price == cover.price
         && terms.picture_id.is_none()
         && terms.product_limit.is_none()
         && terms.postage.is_none()

@@ -113,7 +113,7 @@ pub(super) async fn schedule(
         }
         (None, Some(stock)) => {
             validator.ensure((1..=STOCK_MAX).contains(&stock), "/stock", from_to(1, STOCK_MAX));
-            vec![NewItem { sku: only_sku, stock }]
+            vec![NewItem { sku: only_sku.clone(), stock }]
         }
         (given, _) => {
             let detail = if given.is_some() { "field-stock-and-items" } else { "field-stock-or-items" };
@@ -162,6 +162,9 @@ pub(super) async fn schedule(
     let mut known = known.or(copied_items).unwrap_or_default();
     if let Some((drop, stock)) = keyed_like {
         known.variant_names = items::variant_names(drop, stock);
+    }
+    if given.is_none() && body.skus.is_none() {
+        given = items::only_item(&only_sku, cover, &known).map(|item| vec![item]);
     }
     if uses_defaults && main_drop_id.is_none() {
         given = items::with_remembered_delivery(state, cover, &items, given.as_deref())?.or(given);

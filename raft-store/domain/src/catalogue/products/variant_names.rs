@@ -10,7 +10,7 @@ pub(crate) struct Rename<'a> {
 }
 
 /// A new name takes the place of the removed one whose SKU it has, or else of the one that it was typed over. One that is
-/// added elsewhere in the list is a new variant.
+/// added elsewhere in the list, or that has another SKU than the removed one, is a new variant.
 pub(crate) fn renamed_variants<'a>(before: &'a Product, product: &'a Product) -> Vec<Rename<'a>> {
     let mut removed = names_only_in(before, product);
     let mut added = names_only_in(product, before);
@@ -29,7 +29,13 @@ pub(crate) fn renamed_variants<'a>(before: &'a Product, product: &'a Product) ->
 
     for (place, old_names) in &removed {
         let Some(new_names) = added.get(place).filter(|names| names.len() == old_names.len()) else { continue };
-        renamed.extend(old_names.iter().zip(new_names).map(|(&from, &to)| Rename { from, to }));
+        for (&from, &to) in old_names.iter().zip(new_names) {
+            // Those with the same SKU were paired above.
+            let has_other_sku = before.sku_of(from).is_some() && product.sku_of(to).is_some_and(|sku| !sku.is_empty());
+            if !has_other_sku {
+                renamed.push(Rename { from, to });
+            }
+        }
     }
     renamed
 }
