@@ -21,13 +21,17 @@ impl Recount {
         let shelf = before.shelf.as_ref();
         let on_shelf = shelf.map_or(0, |shelf| shelf.total(|count| count.on_shelf));
         let mut recount = Recount { on_shelf, ..Recount::default() };
+        let removes_variant = before.variants.iter().any(|old| !variants.contains(&old.name.as_str()));
 
         for (index, units) in listed.stated_quantities.iter().enumerate() {
             let Some(units) = *units else { continue };
             let variant = listed.product.variants.get(index).map(|variant| variant.name.as_str());
             let count = shelf.and_then(|shelf| shelf.count(variant));
             let counted = count.map_or(0, |count| count.on_shelf);
-            if units == counted {
+            // A new name may take over the count of a variant that goes, so nothing is known of its units yet.
+            let is_new = variant.is_some_and(|name| before.variants.iter().all(|old| old.name != name));
+            let may_be_renamed = is_new && removes_variant;
+            if units == counted && !may_be_renamed {
                 continue;
             }
 
@@ -38,7 +42,7 @@ impl Recount {
                     "input-note-counts-kept",
                     "its count on the shelf is kept, although the file has another; choose to replace counts to change it"
                 ));
-            } else if !exists {
+            } else if !exists || may_be_renamed {
                 recount.note = Some(invalid!(
                     "input-note-counts-variants",
                     "a count is left out, because the product has other variants than the file"

@@ -241,6 +241,40 @@ mod tests {
         assert_eq!((updating.items.len(), updating.invalid[0].1.id()), (0, "input-product-sku-taken"));
     }
 
+    fn tee() -> Product {
+        let mut tee = product("prd_1", "Tee");
+        tee.variants = ["S", "M"].map(|name| Variant::builder().name(name).sku(format!("T-{name}")).build()).into();
+        tee
+    }
+
+    #[test]
+    fn only_all_of_its_variants_rename_a_product() {
+        let of_one = plan("name,size,price,sku\nTee small,S,1,T-S\n", &[tee()], true);
+        assert_eq!((of_one.items.len(), of_one.invalid[0].1.id()), (0, "input-product-sku-taken"));
+
+        let of_all = plan("name,size,price,sku\nShirt,S,1,T-S\nShirt,M,1,T-M\n", &[tee()], true);
+        assert_eq!(planned_skus(&of_all), ["prd_1 -"]);
+    }
+
+    #[test]
+    fn a_product_does_not_get_the_sku_that_its_variant_keeps() {
+        let updating = plan("name,price,sku\nTee,2,T-S\n", &[tee()], true);
+        assert_eq!(planned_skus(&updating), ["prd_1 -"]);
+    }
+
+    #[test]
+    fn a_variant_that_may_be_renamed_is_not_counted() {
+        let table = "name,size,price,sku,quantity\nTee,Small,1,T-S,5\nTee,M,1,T-M,4\n";
+        let entries = ImportFile::read(table.into(), PRODUCT_COLUMNS).unwrap().catalog(Some("EUR"));
+        let options = PlanOptions { update: true, replace_counts: true, as_drafts: false };
+        let plan = ProductPlan::new(&entries, &[tee()], options);
+
+        let counted: Vec<_> =
+            plan.counts.iter().filter_map(|(_, item)| item.shelf.as_ref()?.variant.as_deref()).collect();
+        assert_eq!(counted, ["M"]);
+        assert!(plan.preview(&entries).flat_map(|row| row.notes).any(|note| note.id() == "input-note-counts-variants"));
+    }
+
     #[test]
     fn a_short_list_reads_only_the_products_with_its_names_and_skus() {
         let queries = |table: String| {

@@ -48,12 +48,14 @@ impl<'a> Skus<'a> {
         listed.product.skus().any(|sku| self.is_identifying(sku))
     }
 
-    /// The product that an entry means by its SKUs. A row with the SKU of one variant does not stand for the whole product.
+    /// The product that an entry means by its SKUs. Under another name, some of its variants do not stand for all of it.
     pub fn product_of(&self, listed: &CatalogProduct) -> Option<&'a Product> {
-        let has_variants = !listed.product.variants.is_empty();
-        listed.product.skus().filter(|sku| self.is_identifying(sku)).find_map(|sku| {
+        let entry = &listed.product;
+        entry.skus().filter(|sku| self.is_identifying(sku)).find_map(|sku| {
             let owner = *self.owners.get(sku)?;
-            (has_variants || owner.sku.as_deref() == Some(sku)).then_some(owner)
+            let mut of_variants = owner.variants.iter().filter_map(|variant| variant.sku.as_deref());
+            let is_whole = entry.name == owner.name || of_variants.all(|sku| entry.skus().any(|own| own == sku));
+            (owner.sku.as_deref() == Some(sku) || !entry.variants.is_empty() && is_whole).then_some(owner)
         })
     }
 
@@ -72,11 +74,12 @@ impl<'a> Skus<'a> {
 
     /// The entry without the SKUs that it cannot have, and with a note for each. `before` is the product that it matches.
     pub fn fit(&mut self, listed: &CatalogProduct, before: Option<&Product>) -> CatalogProduct {
+        let keeps_variants = listed.product.variants.is_empty();
         let mut fitted = listed.clone();
         let of_variants = fitted.product.variants.iter_mut().map(|variant| &mut variant.sku);
         for slot in std::iter::once(&mut fitted.product.sku).chain(of_variants) {
             let Some(sku) = slot.as_deref() else { continue };
-            if let Err(note) = self.claim(sku, before) {
+            if let Err(note) = self.claim(sku, before, keeps_variants) {
                 *slot = None;
                 if !fitted.notes.contains(&note) {
                     fitted.notes.push(note);
@@ -86,7 +89,8 @@ impl<'a> Skus<'a> {
         fitted
     }
 
-    fn claim(&mut self, sku: &str, before: Option<&Product>) -> Result<(), InputError> {
+    /// With `keeps_variants`, those of `before` stay as they are, and so do their SKUs.
+    fn claim(&mut self, sku: &str, before: Option<&Product>, keeps_variants: bool) -> Result<(), InputError> {
         if !is_valid(sku) {
             let text = sku.chars().take(SKU_MAX).collect::<String>();
             let most = SKU_MAX;
@@ -97,7 +101,10 @@ impl<'a> Skus<'a> {
                 most
             ));
         }
-        if let Some(owner) = self.owners.get(sku).filter(|owner| before.is_none_or(|before| before.id != owner.id)) {
+        if let Some(owner) = self.owners.get(sku)
+            && (before.is_none_or(|before| before.id != owner.id)
+                || keeps_variants && owner.sku.as_deref() != Some(sku))
+        {
             let name = &owner.name;
             return Err(invalid!(
                 "input-note-sku-taken",
