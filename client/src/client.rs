@@ -111,8 +111,12 @@ impl Client {
         let mut open = None;
         // The latest refusal, which says more than that another node cannot be reached.
         let mut refused = None;
+        // The node that has accepted the token, and then did not know the outcome.
+        let mut undecided_at = None;
+        let mut is_token_local = false;
         for attempt in 1.. {
-            let (place, endpoint) = self.endpoints.preferred();
+            let (place, preferred) = self.endpoints.preferred();
+            let endpoint = if is_token_local { undecided_at.unwrap_or(preferred) } else { preferred };
             let mut error = match self.attempt(request, endpoint, &request_id).await {
                 Ok(received) => return Ok((received, request_id)),
                 Err(error) => error,
@@ -121,6 +125,16 @@ impl Client {
                 unreached.append(tried);
                 tried.clone_from(&unreached);
             }
+
+            // A node's operator token is valid at that node only, so no other one can settle the outcome.
+            if error.status() == Some(401) && undecided_at.is_some_and(|node| node != endpoint) {
+                is_token_local = true;
+                continue;
+            }
+            if error.code() == Some(code::OUTCOME_UNKNOWN) {
+                undecided_at = Some(endpoint);
+            }
+
             self.endpoints.fail_over_from(place);
             let pause = match error.retry_after() {
                 // Limits of an account or an address count at all nodes.

@@ -37,6 +37,14 @@ const NODE_FAULT: &str = "HTTP/1.1 500 Internal Server Error\r\nContent-Type: ap
                           Connection: close\r\n\r\n{\"type\":\"/problems/internal\",\"title\":\"\",\"status\":500,\
                           \"detail\":\"\",\"code\":\"internal\",\"request_id\":\"\"}";
 
+const OUTCOME_UNKNOWN: &str = "HTTP/1.1 503 Service Unavailable\r\nContent-Type: application/problem+json\r\n\
+                               Connection: close\r\n\r\n{\"type\":\"\",\"title\":\"\",\"status\":503,\
+                               \"detail\":\"\",\"code\":\"outcome_unknown\",\"request_id\":\"\"}";
+
+const UNAUTHENTICATED: &str = "HTTP/1.1 401 Unauthorized\r\nContent-Type: application/problem+json\r\n\
+                               Connection: close\r\n\r\n{\"type\":\"\",\"title\":\"\",\"status\":401,\
+                               \"detail\":\"\",\"code\":\"unauthenticated\",\"request_id\":\"\"}";
+
 /// A server that answers each request with this text, closes the connection, and counts the requests.
 async fn server_with(answer: &'static str) -> (String, Arc<AtomicUsize>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -58,6 +66,17 @@ async fn server_with(answer: &'static str) -> (String, Arc<AtomicUsize>) {
 /// A node that reads requests and closes the connection.
 async fn hanging_node() -> String {
     server_with("").await.0
+}
+
+#[tokio::test]
+async fn an_unknown_outcome_is_retried_at_the_only_node_that_knows_the_token() {
+    let (own, own_count) = server_with(OUTCOME_UNKNOWN).await;
+    let (other, other_count) = server_with(UNAUTHENTICATED).await;
+    let client = client(&format!("{own},{other}")).with_policy(Policy { attempts: 4, ..Policy::default() });
+
+    let error = client.call(op::PauseDrop::new("drp_1")).await.unwrap_err();
+    assert_eq!(error.code(), Some(code::OUTCOME_UNKNOWN));
+    assert_eq!([own_count, other_count].map(|count| count.load(Ordering::Relaxed)), [3, 1]);
 }
 
 #[tokio::test]
