@@ -21,6 +21,8 @@ fn small_opening(sale: opening::Sale) -> opening::Parameters {
         visitors: 200,
         units: 20,
         sale,
+        copies: 2,
+        earlier_orders: 0,
         kill_leader: false,
         http1: false,
         max_connections: None,

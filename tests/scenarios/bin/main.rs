@@ -378,12 +378,18 @@ enum Scenario {
         /// They join during the countdown, strangers with a mailed code.
         #[arg(long)]
         waiting_room: bool,
-        /// Each unit is a product of its own, and entrants choose up to three.
+        /// The units are pieces, each a product of its own, and entrants choose up to three.
         #[arg(long, requires = "waiting_room")]
         pieces: bool,
         /// As --pieces, but entrants pick five and want all.
         #[arg(long, requires = "waiting_room", conflicts_with = "pieces")]
         picks: bool,
+        /// The units of each piece. With more than one, the default is a limit per product.
+        #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u32).range(1..))]
+        copies: u32,
+        /// Places so many orders of another drop first.
+        #[arg(long, default_value_t = 0)]
+        earlier_orders: usize,
         /// Runs the opening without a waiting room first, and compares the times.
         #[arg(long, requires = "waiting_room")]
         beside_race: bool,
@@ -654,6 +660,8 @@ fn all_scenarios() -> Vec<Scenario> {
         waiting_room: true,
         pieces: false,
         picks,
+        copies: 2,
+        earlier_orders: 0,
         beside_race: !picks,
         kill_leader,
         http1: false,

@@ -325,6 +325,8 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
                 visitors: visitors as usize,
                 units: pieces as usize,
                 sale: opening::Sale::Grid,
+                copies: 1,
+                earlier_orders: 0,
                 kill_leader: false,
                 http1,
                 max_connections: None,
@@ -343,6 +345,8 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             waiting_room,
             pieces,
             picks,
+            copies,
+            earlier_orders,
             beside_race,
             kill_leader,
             http1,
@@ -355,8 +359,17 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
                 (true, false) => opening::Sale::Room,
                 (true, true) => opening::Sale::Pieces,
             };
-            let visitors = visitors as usize;
-            let size = opening::Parameters { visitors, units, sale, kill_leader, http1, max_connections, program };
+            let size = opening::Parameters {
+                visitors: visitors as usize,
+                units,
+                sale,
+                copies: copies as usize,
+                earlier_orders,
+                kill_leader,
+                http1,
+                max_connections,
+                program,
+            };
             if beside_race {
                 reports.extend(opening::compare(options, seed, size, within).await?);
             } else if max_connections.is_some() {

@@ -48,6 +48,8 @@ pub(crate) const ROOM_OPEN_FOR: Duration = Duration::from_secs(29 * 60);
 const CHOICES: u64 = 3;
 /// How many pieces an entrant picks.
 const PICKS: usize = 5;
+/// Earlier orders come from one address and a few accounts, whose rate limits must allow them.
+const EARLIER_ORDERS_BURST: usize = 100_000_000;
 /// In a race, the nodes together may take this many times the CPU time of the load.
 const CPU_RATIO_MAX: f64 = 2.0;
 /// On full nodes, results may take this many times as long (p99).
@@ -62,7 +64,7 @@ pub enum Sale {
         within: Duration,
     },
     Room,
-    /// A waiting room for one-off pieces, with choices.
+    /// A waiting room for many pieces, with choices.
     Pieces,
     /// The same, but each entrant picks five pieces, and wants all of them.
     Picks,
@@ -87,6 +89,10 @@ pub struct Parameters {
     /// At most half as many as visitors.
     pub units: usize,
     pub sale: Sale,
+    /// The units of each piece. With more than one, a room gets a limit per product by default.
+    pub copies: usize,
+    /// So many orders of another drop are placed before the visitors arrive.
+    pub earlier_orders: usize,
     /// Kills the leader just before a waiting room ends, or when half of the units have been asked for.
     pub kill_leader: bool,
     /// Whether visitors use two connections of HTTP/1.1, like some proxies, instead of one of HTTP/2.
@@ -100,6 +106,10 @@ pub struct Parameters {
 impl Parameters {
     fn protocol(&self) -> &'static str {
         if self.http1 { "HTTP/1.1" } else { "HTTP/2" }
+    }
+
+    fn pieces(&self) -> usize {
+        self.units / self.copies
     }
 }
 
@@ -148,6 +158,10 @@ fn shop_options(options: Options, relay: &Relay) -> Options {
 async fn measure(options: Options, seed: &mut SeededRng, size: Parameters) -> Result<(Report, Duration)> {
     let relay = Relay::start(Upstream::Store)?;
     let mut options = shop_options(options, &relay);
+    if size.earlier_orders > 0 {
+        options = options.set("limits", "account_burst", EARLIER_ORDERS_BURST);
+        options = options.set("limits", "address_burst", EARLIER_ORDERS_BURST);
+    }
     let Some(max_connections) = size.max_connections else {
         return Cluster::with(options, async |cluster: &mut Cluster| run_on(cluster, &relay, seed, size).await).await;
     };
@@ -197,14 +211,16 @@ async fn run_on(
     let Parameters { visitors, units, sale, kill_leader, .. } = size;
     ensure!((1..=visitors / 2).contains(&units), "{units} units need at least twice as many visitors, and one unit");
     ensure!(!kill_leader || cluster.ids().len() >= 3, "killing the leader needs at least three nodes");
-    ensure!(sale != Sale::Picks || units >= PICKS, "{PICKS} picks need as many pieces");
+    ensure!(!sale.has_pieces() || units.is_multiple_of(size.copies), "{units} units are no multiple of the copies");
+    let pieces = size.pieces();
+    ensure!(sale != Sale::Picks || pieces >= PICKS, "{PICKS} picks need as many pieces");
     let fault = if kill_leader { ", and the leader is killed" } else { "" };
     let what = match sale {
         Sale::Race { within } => format!("press within {within:?} for {units} units"),
         Sale::Grid => bail!("a grid without a room is only waited for"),
         Sale::Room => format!("are in a waiting room for {units} units"),
-        Sale::Pieces => format!("are in a waiting room for {units} one-off pieces"),
-        Sale::Picks => format!("are in a waiting room with {PICKS} picks each among {units} one-off pieces"),
+        Sale::Pieces => format!("are in a waiting room for {units} units of {pieces} pieces"),
+        Sale::Picks => format!("are in a waiting room with {PICKS} picks each among {units} units of {pieces} pieces"),
     };
     let mut report = Report::new(&format!("{visitors} visitors over {} {what}{fault}", size.protocol()));
     report.add_line(cluster.version()?.lines().next().unwrap_or_default());
@@ -212,6 +228,10 @@ async fn run_on(
     let began = Instant::now();
     let (creator, drop_id) = schedule_drop(cluster, &size).await?;
     let people = import_people(cluster, seed, &size).await?;
+    if size.earlier_orders > 0 {
+        place_earlier_orders(cluster, size.earlier_orders).await?;
+        report.add_line(format!("{} orders of another drop were placed first", size.earlier_orders));
+    }
     let mut groups = start_groups(cluster, relay, &size, &people, &drop_id).await?;
     report.add_line(format!("all have the page and its stream open after {:.0?}", began.elapsed()));
     let refused = sum_of_metric(cluster, "livedrop_event_streams_refused_total").await?;
@@ -232,26 +252,25 @@ async fn run_on(
     Ok((report, p99))
 }
 
-/// The drop starts much later, since nobody knows yet how long the visitors take to arrive.
+/// The drop starts much later, since nobody knows yet how long the visitors take to arrive. Its limits, its holds and its
+/// cart are the defaults, which the API shares with the studio.
 async fn schedule_drop(cluster: &Cluster, size: &Parameters) -> Result<(Account, String)> {
     let (api, node) = (cluster.api(), cluster.url(1));
     let creator = api.open_account(node, "creator", "creator").await?;
     let mut drop = json!({
-        "product_id": api.create_product(node, &creator).await?, "per_customer_limit": 1,
-        "starts_at": (now() + ROOM_OPEN_FOR).to_string(), "hold_seconds": 900,
+        "product_id": api.create_product(node, &creator).await?,
+        "starts_at": (now() + ROOM_OPEN_FOR).to_string(),
     });
     if size.sale.has_room() {
         drop["waiting_room"] = json!(true);
     }
-    if size.sale == Sale::Picks {
-        drop["per_customer_limit"] = json!(PICKS);
-    }
     if size.sale.has_pieces() {
         let mut items = Vec::new();
-        for sku in (0..size.units).map(visitor::piece) {
-            items.push(json!({ "sku": sku, "stock": 1, "product_id": api.create_product(node, &creator).await? }));
+        for sku in (0..size.pieces()).map(visitor::piece) {
+            let product_id = api.create_product(node, &creator).await?;
+            items.push(json!({ "sku": sku, "stock": size.copies, "product_id": product_id }));
         }
-        (drop["product_id"], drop["cart"]) = (items[0]["product_id"].clone(), json!(true));
+        drop["product_id"] = items[0]["product_id"].clone();
         drop["items"] = items.into();
     } else {
         drop["stock"] = json!(size.units);
@@ -259,6 +278,13 @@ async fn schedule_drop(cluster: &Cluster, size: &Parameters) -> Result<(Account,
     let drop = api.post(&format!("{node}/v1/drops"), Some(&creator), drop).await?;
     let drop = drop.expect_status(201, "scheduling the drop")?.body;
     Ok((creator, drop["id"].as_str().context("a drop has an id")?.to_owned()))
+}
+
+/// Fills the nodes' memory with recent rows that have nothing to do with the opening.
+async fn place_earlier_orders(cluster: &Cluster, orders: usize) -> Result<()> {
+    let command = ["bench", "purchase", "--units", &orders.to_string()].map(str::to_owned);
+    cluster.run_livedropctl(&command).await?;
+    Ok(())
 }
 
 /// Every other visitor gets an account. In a race each presses at a random moment.
@@ -283,9 +309,9 @@ async fn import_people(cluster: &Cluster, seed: &mut SeededRng, size: &Parameter
 /// First choices are spread evenly, so that every piece sells.
 fn choose(seed: &mut SeededRng, number: usize, size: &Parameters) -> Vec<usize> {
     let count = if size.sale == Sale::Picks { PICKS } else { 1 + seed.below(CHOICES) as usize };
-    let mut choices = vec![number / 2 % size.units];
-    while choices.len() < count.min(size.units) {
-        let piece = seed.below(size.units as u64) as usize;
+    let mut choices = vec![number / 2 % size.pieces()];
+    while choices.len() < count.min(size.pieces()) {
+        let piece = seed.below(size.pieces() as u64) as usize;
         if !choices.contains(&piece) {
             choices.push(piece);
         }

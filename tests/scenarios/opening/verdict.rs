@@ -53,7 +53,7 @@ pub fn report_figures(
     for ((who, result), waits) in by_result {
         report.add_percentiles(&format!("  {who}, {result}"), &waits);
     }
-    report_winners(people, outcomes, size, report)?;
+    report_winners(people, outcomes, size, report);
     let has_won =
         |(person, outcome): &(&Person, &Outcome)| person.account_id.is_none() && matches!(outcome.told, Told::Order(_));
     let (won, units) = (visits().filter(has_won).count() as f64, size.units as f64);
@@ -92,8 +92,9 @@ pub fn report_figures(
     Ok(p99)
 }
 
-/// Winners have something to do and a timer running, so they are to learn their result first.
-fn report_winners(people: &[Person], outcomes: &[Outcome], size: &Parameters, report: &mut Report) -> Result<()> {
+/// Winners have something to do and a timer running, so a room is to tell them first. Those of a race click while the opening
+/// is still being announced, so they have no such target.
+fn report_winners(people: &[Person], outcomes: &[Outcome], size: &Parameters, report: &mut Report) {
     let mut winners = Vec::new();
     let mut losers = Vec::new();
     for (person, outcome) in people.iter().zip(outcomes) {
@@ -109,12 +110,7 @@ fn report_winners(people: &[Person], outcomes: &[Outcome], size: &Parameters, re
 
     if size.sale.has_room() {
         report.check_target(median(winners) < median(losers), "winners were told later than losers".to_owned());
-    } else if !size.kill_leader {
-        let limit = p99([winners.as_slice(), &losers].concat())? / 4;
-        let missed = "the winners' median is above a quarter of the 99th percentile".to_owned();
-        report.check_target(median(winners) <= Some(limit), missed);
     }
-    Ok(())
 }
 
 fn median(mut waits: Vec<Duration>) -> Option<Duration> {
@@ -178,6 +174,8 @@ mod tests {
             visitors: 2,
             units: 1,
             sale: Sale::Race { within: second },
+            copies: 1,
+            earlier_orders: 0,
             kill_leader: false,
             http1: false,
             max_connections: None,

@@ -9,7 +9,7 @@ use tokio::time::{Instant, timeout_at};
 
 use super::{PATIENCE, Person, Pressed, Visitor, check_names, email, load};
 
-/// The sku of a one-off piece.
+/// The sku of a piece.
 pub fn piece(number: usize) -> String {
     format!("piece-{number}")
 }
