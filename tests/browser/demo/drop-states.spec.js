@@ -34,7 +34,7 @@ async function dropsWith(newVisitor, seller, viewport, name) {
   if (viewport === PORTRAIT) pictures.push(await photograph(newVisitor, seller, LANDSCAPE, "vessel/5"));
   return async (fields) => {
     const product = await seller("POST", "/v1/products", { name, price, pictures, description: "Made by hand." });
-    return seller("POST", "/v1/drops", { product_id: product.id, per_customer_limit: 2, ...fields });
+    return seller("POST", "/v1/drops", { product_id: product.id, per_customer_limit: 2, cart: false, ...fields });
   };
 }
 
@@ -215,7 +215,7 @@ test("early access with a code", async ({ newVisitor, nora }) => {
   const create = await dropsWith(newVisitor, nora, PORTRAIT, "Ash Vase");
   const main = await create({ items: sizes(20), starts_at: fromNow(90 * MINUTE) });
   const early = { product_id: main.product.id, items: sizes(5), per_customer_limit: 2, access_code: "LANTERN" };
-  await nora("POST", "/v1/drops", early);
+  await nora("POST", "/v1/drops", { ...early, cart: false });
   const page = await newVisitor(PHONE);
   await page.goto(`/drops/${main.id}`);
   await expectFirstScreen(page, "early-announced", link(page, "Early access"), countdown(page));

@@ -186,7 +186,10 @@ async function orderBread({ arrive, killLeader }, bakery) {
   // A press that reaches the dying leader has an unknown outcome. The buyer then does what the page says.
   const advice = page.getByText("Check this page and try again.");
   const both = page.locator("#cart summary").getByText("2 items");
-  await expect(advice.or(both).first()).toBeVisible();
+  // Without JavaScript, the advice is a page of its own.
+  const retry = page.getByRole("button", { name: "Try again" });
+  await expect(advice.or(both).or(retry).first()).toBeVisible();
+  if (await retry.isVisible()) await retry.click();
   await expect(page.locator("#cart")).not.toHaveAttribute("aria-busy");
   if (!(await both.isVisible())) await addButton(page, "Cinnamon bun").click();
   await expectInCart(page, 2);
