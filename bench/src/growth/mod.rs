@@ -8,9 +8,9 @@
 
 mod features;
 mod report;
-mod sample;
 mod seed;
 mod shop;
+mod timing;
 
 use std::time::Duration;
 
@@ -20,9 +20,9 @@ use clap::Args;
 use crate::{RunArgs, interrupt};
 use features::Feature;
 use report::{Report, Row};
-use sample::Cost;
 use seed::Size;
 use shop::Shop;
+use timing::Cost;
 
 /// How many times as much the large shop has.
 const FACTOR: u32 = 10;
@@ -71,15 +71,15 @@ pub fn run(args: &GrowthArgs) -> anyhow::Result<()> {
 
 fn measure(feature: &Feature, small: &mut Shop, large: &mut Shop, rounds: u32) -> anyhow::Result<Row> {
     // The first request pays for what a process does only once.
-    sample::prepare(feature, small)?.take(small)?;
-    sample::prepare(feature, large)?.take(large)?;
+    timing::prepare(feature, small)?.take(small)?;
+    timing::prepare(feature, large)?.take(large)?;
 
     let mut in_small = Vec::new();
     let mut in_large = Vec::new();
     for _ in 0..rounds {
         interrupt::check()?;
-        let for_small = sample::prepare(feature, small)?;
-        let for_large = sample::prepare(feature, large)?;
+        let for_small = timing::prepare(feature, small)?;
+        let for_large = timing::prepare(feature, large)?;
         std::thread::sleep(PAUSE);
         // The median leaves out a sample for which this gives up.
         wait_until_idle([small, large], PAUSE, 10)?;

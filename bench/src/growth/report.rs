@@ -6,8 +6,8 @@ use anyhow::Context;
 use serde::Serialize;
 
 use super::features::{Action, Feature, RECEIPTS, SALES_CSV};
-use super::sample::Cost;
 use super::seed::Size;
+use super::timing::Cost;
 use crate::RunArgs;
 use crate::machine::Machine;
 use crate::results::short;
