@@ -33,13 +33,14 @@ export async function apiClient(email, password) {
 /** The time that many milliseconds from now, as the API takes it. */
 export const fromNow = (ms) => new Date(Date.now() + ms).toISOString();
 
+const PLAIN = { per_customer_limit: 5, limit_per_card: false, cart: false, use_defaults: false };
+
 /** Creates a product and a drop of it. `fields` are those of the drop, which has no cart and checks no cards without them. */
 export async function createDrop(seller, fields) {
   const name = `Lantern ${crypto.randomUUID().slice(0, 8)}`;
   const price = { amount: 2_400, currency: "EUR" };
   const product = await seller("POST", "/v1/products", { name, price, tags: ["home"] });
-  const plain = { per_customer_limit: 5, limit_per_card: false, cart: false, use_defaults: false };
-  return seller("POST", "/v1/drops", { product_id: product.id, ...plain, ...fields });
+  return seller("POST", "/v1/drops", { product_id: product.id, ...PLAIN, ...fields });
 }
 
 export const LONG_NAME = "Donaudampfschifffahrtselektrizitätenhauptbetriebswerkbauunterbeamtengesellschaft";
@@ -54,7 +55,7 @@ export async function createDropWithLongWords(seller, fields = {}) {
     tags: ["t".repeat(60)],
   });
   const items = [LONG_SKU, "L"].map((sku) => ({ sku, stock: 5 }));
-  return seller("POST", "/v1/drops", { product_id: product.id, items, ...fields });
+  return seller("POST", "/v1/drops", { product_id: product.id, ...PLAIN, items, ...fields });
 }
 
 /** Buys one unit with a test card, unless `fields` say otherwise. */
