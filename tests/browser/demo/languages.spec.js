@@ -85,13 +85,13 @@ async function buy(page, audit, drop, soldOutDrop) {
   await audit("card");
   const unpaidTitle = await page.locator("#order h1").textContent();
   await choose(payment, "pm_card_declined");
-  await payment.locator("button.big").click();
+  await payment.locator("#pay").click();
   // While the payment is processed, the title differs too, but there is no form.
   await expect(page.locator("#order", { has: payment }).locator("h1")).not.toHaveText(unpaidTitle);
   await expect(payment).toBeVisible();
   await audit("declined");
   await choose(payment, "pm_card_ok");
-  await payment.locator("button.big").click();
+  await payment.locator("#pay").click();
   await expect(paidOrder(page)).toBeVisible();
   await audit("confirmed");
 
