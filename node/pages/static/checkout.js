@@ -132,6 +132,7 @@ const checkout = (() => {
     // A parsed page shows the content of <noscript>.
     for (const fallback of page.querySelectorAll("noscript")) fallback.remove();
     if (part("pay")?.hidden === false) part("pay", page)?.removeAttribute("hidden");
+    if (part("pay")?.hasAttribute("aria-busy")) part("pay", page)?.setAttribute("aria-busy", "true");
     if (part("card-field")) part("card-field").dataset.email = part("card-field", page)?.dataset.email ?? "";
     tell(part("cart-news", page).textContent ?? "");
     if (part("cart-news").textContent) surprisedAt = Date.now();
@@ -275,7 +276,8 @@ const checkout = (() => {
     isPressed = true;
     button?.setAttribute("aria-busy", "true");
     await action().catch(tellError);
-    button?.removeAttribute("aria-busy");
+    // New totals may have brought another pay button meanwhile.
+    for (const busy of [button, part("pay")]) busy?.removeAttribute("aria-busy");
     isPressed = false;
   };
 

@@ -286,7 +286,7 @@
       const address = ships ? addressOf(event, quoted) : {};
       const email = field("email")?.value === "" ? { email: event.billingDetails?.email ?? "" } : undefined;
 
-      checkout.press(null, async () => {
+      checkout.press(part("pay"), async () => {
         // Asking for a token closes the wallet, and `paymentFailed` throws from then on.
         let isWalletOpen = true;
         try {
