@@ -5,7 +5,7 @@
 // The visitor selects a variant and a quantity, types an email address and presses once. That opens a window of the
 // shop, which reserves the units and shows the checkout. This page never learns about the order or the visitor's account.
 //
-// A drop with item details or a cart shows its items instead, each of which opens in the shop.
+// A drop with a cart, or with details of several items, shows its items instead, each of which opens in the shop.
 (() => {
   /**
    * @typedef {{ amount: number, currency: string }} Money
@@ -17,6 +17,7 @@
    * @property {Money} price
    * @property {string} [picture_id]
    * @property {string | null} [image_url]
+   * @property {number} [product_limit]
    * @property {boolean} [waitlisted]
    * @property {boolean} [taken_down]
    * @property {Money} [postage]
@@ -280,9 +281,13 @@
 
   const isOnSale = () => drop?.status === "live" && !["open", "closed"].includes(drop.draw?.status ?? "");
 
+  // A single item has details as soon as its product has a SKU, and is sold here all the same.
+  const hasItems = () => Boolean(drop?.cart) || (drop?.item_details?.length ?? 0) > 1;
+  const unitPrice = (/** @type {Drop} */ { product, item_details }) => (item_details?.[0] ?? product).price;
+
   // Empty for a drop that sells the sizes of one product, one in each order.
-  const listItems = (/** @type {Drop} */ { product, items, item_details, cart }) => {
-    if (!item_details && !cart) return [];
+  const listItems = (/** @type {Drop} */ { product, items, item_details }) => {
+    if (!hasItems()) return [];
     const { name, price, image_url, pictures } = product;
     /** @type {(sku: string) => Details} */
     const ofProduct = (sku) => ({ sku, name, price, image_url, picture_id: pictures?.[0] });
@@ -328,13 +333,12 @@
     root.host.classList.toggle("wide", links.length > 1);
   };
 
-  const hasItems = () => Boolean(drop?.item_details || drop?.cart);
   // The selected variant can sell out while the visitor types.
   const isSelectedGone = () => isOnSale() && !hasItems() && Boolean(sizes.selectedOptions[0]?.disabled);
   // Everything but buying one product happens on the drop's page.
   const sellsHere = () => isOnSale() && !hasItems() && !isSelectedGone();
 
-  const showSizes = (/** @type {Drop} */ { items }) => {
+  const showSizes = (/** @type {Drop} */ { items, item_details }) => {
     const skus = items.map(({ sku }) => sku);
     // The first option is empty, so that nobody buys a size without selecting it.
     const values = skus.length > 1 ? ["", ...skus] : skus;
@@ -344,9 +348,10 @@
     for (const { sku, available, held } of items) {
       const option = sizes.options[values.indexOf(sku)];
       option.disabled = isOnSale() && !available;
-      option.text = option.disabled ? t(held ? "embed-option-in-carts" : "embed-option-sold-out", sku) : sku;
+      const label = item_details?.[0].variant ?? sku;
+      option.text = option.disabled ? t(held ? "embed-option-in-carts" : "embed-option-sold-out", label) : label;
     }
-    sizeField.hidden = skus.length < 2 && skus[0] === "default";
+    sizeField.hidden = item_details ? !item_details[0].variant : skus.length < 2 && skus[0] === "default";
   };
 
   // Joining takes a confirmed address and an open page of the shop, so the button leads there.
@@ -383,7 +388,7 @@
     const listed = listItems(drop);
     showPicture(drop);
     name.textContent = drop.title ?? product.name;
-    price.textContent = listed.length ? describePrices(listed) : money(product.price);
+    price.textContent = listed.length ? describePrices(listed) : money(unitPrice(drop));
     const left = (listed.length ? listed : items).reduce((sum, { available }) => sum + available, 0);
     stock.textContent = isOnSale() ? t("embed-left", left.toLocaleString(language)) : "";
     if (drop.timed_edition && isOnSale()) {
@@ -398,6 +403,7 @@
     else showSizes(drop);
     const most = Math.min(
       drop.per_customer_limit || ORDER_MAX,
+      drop.item_details?.[0].product_limit ?? ORDER_MAX,
       ORDER_MAX,
       Math.max(...items.map((item) => item.stock)),
     );
@@ -521,10 +527,7 @@
   // In a message, because a URL would keep the email address in the history and in logs.
   addEventListener("message", ({ origin, source, data }) => {
     if (origin !== shop || !waiting || source !== waiting || data !== "livedrop:ready") return;
-    waiting.postMessage(
-      { email: email.value, price: drop?.item_details ? undefined : drop?.product.price.amount },
-      shop,
-    );
+    waiting.postMessage({ email: email.value, price: drop && !hasItems() ? unitPrice(drop).amount : undefined }, shop);
     waiting = null;
   });
 })();

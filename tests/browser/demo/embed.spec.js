@@ -39,6 +39,18 @@ test("a stranger buys from an embed with one press", async ({ page, nora, site }
   await expect(page.getByText("Plus €4.90 shipping")).toBeVisible();
 });
 
+test("an embed sells a single item with a SKU in place, at the item's price", async ({ page, nora, site }) => {
+  const item = { sku: "LANTERN-1", stock: 6, price: { amount: 3_100, currency: "EUR" } };
+  const drop = await embed(nora, site, { items: [item] });
+  await page.goto(site.origin);
+  await expect(page.getByText("€31")).toBeVisible();
+
+  await page.getByLabel("Email").fill(`${crypto.randomUUID()}@example.com`);
+  const popup = await openPopup(page, "Reserve");
+  await popup.waitForURL("**/orders/*");
+  expect(await stockOf(nora, drop)).toMatchObject([{ held: 1 }]);
+});
+
 test("an embed orders nothing for a visitor who did not ask", async ({ page, nora, site, unlistedSite }) => {
   const drop = await embed(nora, site);
   unlistedSite.html = site.html;

@@ -64,6 +64,10 @@ impl<'a> Shown<'a> {
         self.item.map(|item| &item.view)
     }
 
+    fn public(self) -> &'a PublicPart {
+        self.item.map_or(&self.drop.public, |item| &item.public)
+    }
+
     fn has_grid(self) -> bool {
         self.drop.listing.has_items() && self.item.is_none()
     }
@@ -105,7 +109,7 @@ impl<'a> Shown<'a> {
         let listing = &self.drop.listing;
         DropPage {
             frame: listing.frame(context),
-            public: self.item.map_or(&self.drop.public, |item| &item.public),
+            public: self.public(),
             personal: parts.html,
             running_cart: self.running_cart(context),
             grid: parts.grid,
@@ -213,20 +217,25 @@ fn refresh(context: &RequestContext, shared: &SharedDrop, visitor: &Visitor) -> 
 }
 
 pub async fn express(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
-    let SharedDrop { listing, public, .. } = &*SharedDrop::get(&context, &id).await?;
-    // The embed links to the items of such a drop, but browsers may have an earlier version of it.
-    if listing.has_items() || awaits_room(&listing.drop) {
+    let shared = SharedDrop::get(&context, &id).await?;
+    let listing = &shared.listing;
+    let item = shared.item(&context, None).await?;
+    let shown = Shown { drop: &shared, item: item.as_deref() };
+
+    // The embed links to the items of such a drop, but it may have read the drop before it got them.
+    let has_choice = listing.drop.has_cart() || listing.drop.item_details.len() > 1 || shown.has_grid();
+    if has_choice || awaits_room(&listing.drop) {
         return Ok(Page::redirect(&Choice::from_url(context.address()).url(&id)));
     }
     let visitor = Visitor::load(&context, &listing.drop).await;
     let feedback = Feedback { choice: Choice::from_url(context.address()), ..Feedback::default() };
     // A visitor who has closed the checkout and presses again gets back to it, and no second order.
     let sites = listing.creator.as_ref().filter(|_| visitor.unpaid_orders.is_empty());
-    let cart = CartBar::new(&context, listing, &visitor, &feedback, None);
+    let cart = shown.cart_bar(&context, &visitor, &feedback);
     Page::render(&ExpressPage {
         frame: listing.frame(&context),
-        public,
-        panel: Panel::new(&context, listing, None, &visitor, &feedback, &cart),
+        public: shown.public(),
+        panel: Panel::new(&context, listing, shown.item_view(), &visitor, &feedback, &cart),
         sites: sites.map(|creator| creator.sites.join(" ")).unwrap_or_default(),
     })
 }
