@@ -58,7 +58,8 @@ operations! {
 
     /// Schedule a new drop with the product, stock and terms of an existing one.
     ///
-    /// It has the product's current price; `item_details` keep theirs, and those taken down or retired are left out.
+    /// It has the product's current price; items with terms of their own keep theirs, and those taken down
+    /// or retired are left out.
     /// Limits, shipping, tax, protection and who may buy are copied; dates only with `shift_dates`. Early
     /// access is not copied: its units go into the new drop, to which `main_drop_id` can link a new one.
     ///
