@@ -105,6 +105,32 @@ async fn remembered_groups_follow_addresses_and_limits() {
 }
 
 #[tokio::test]
+async fn remembered_groups_equal_those_that_are_found_anew() {
+    let shop = lanterns().await;
+    shop.node.backend.execute(messaging::Command::AddKeys(push::generate_keys()));
+    let assert_same = async |step: &str| {
+        let page = shop.node.get("/v1/me/shared_addresses").token(&shop.creator).send().await.expect(200).json();
+        let groups = page["items"].as_array().expect("a page has items").iter();
+        let remembered: Vec<_> =
+            groups.map(|group| crate::fixture::items(&json!({"items": group["orders"]}), "order_id")).collect();
+        assert_eq!(remembered, shop.groups().await, "{step}");
+    };
+
+    let mut orders = Vec::new();
+    let streets = ["Am Markt 1", "Hauptstr. 5", "Lindenweg 5", "Haubtstrasse 5", "am markt 1", "Ring 2"];
+    for (index, street) in streets.into_iter().enumerate() {
+        orders.push(shop.paid_to(&format!("order-{index}"), street).await);
+        assert_same(street).await;
+    }
+    for (index, street) in [(5, "Hauptstr. 5"), (0, "Lindenweg 5"), (3, "Ring 9")] {
+        let moved = json!({"name": "Kim", "line1": street, "postal_code": "01067", "city": "Dresden", "country": "DE"});
+        shop.set_address(&orders[index], moved).await.expect(200);
+        assert_same(street).await;
+    }
+    assert_eq!(shop.groups().await.len(), 2);
+}
+
+#[tokio::test]
 async fn chosen_orders_are_refunded_and_restocked_once_for_the_amount_that_was_shown() {
     let shop = lanterns().await;
     let mut orders = Vec::new();

@@ -69,6 +69,9 @@ pub struct Building {
     street: String,
 }
 
+/// Stands for all buildings that differ only by their streets. No others are ever joined.
+pub type PlaceId = u64;
+
 /// Joins the lists of buildings whose streets differ only by typos, also by way of a third spelling.
 pub fn join_similar<T>(buildings: BTreeMap<Building, Vec<T>>) -> Vec<Vec<T>> {
     let (buildings, mut lists): (Vec<Building>, Vec<Vec<T>>) = buildings.into_iter().unzip();
@@ -128,6 +131,12 @@ impl Building {
     pub fn id(&self, key: &[u8; 32]) -> u128 {
         let hash = blake3::keyed_hash(key, format!("{}\n{}", self.place, self.street).as_bytes());
         u128::from_be_bytes(*hash.as_bytes().first_chunk().expect("a digest has 32 bytes"))
+    }
+
+    /// Like [`id`](Self::id), without the street.
+    pub fn place_id(&self, key: &[u8; 32]) -> PlaceId {
+        let hash = blake3::keyed_hash(key, self.place.as_bytes());
+        PlaceId::from_be_bytes(*hash.as_bytes().first_chunk().expect("a digest has 32 bytes"))
     }
 
     pub fn of(address: &Address) -> Self {

@@ -1,7 +1,7 @@
 //! The groups that were last found among each creator's unshipped orders. The studio's start page asks for them on every
 //! view, and finding them decrypts every address.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
 
 use livedrop_domain::selling::{drops, sales};
@@ -10,43 +10,47 @@ use quick_cache::Weighter;
 use quick_cache::sync::Cache;
 
 use super::Member;
+use super::building::PlaceId;
 
 const CACHE_BYTES: usize = 16 << 20;
 /// The approximate size of an entry without its members.
 const ENTRY_BYTES: usize = 256;
 /// The approximate size of a member with its uses of limits.
 const MEMBER_BYTES: usize = 256;
+/// The approximate size of an order's place.
+const PLACE_BYTES: usize = 48;
 
 /// Nothing in it reveals an address.
 pub(super) struct Findings {
     pub groups: Vec<Vec<Member>>,
+    /// Where each unshipped order goes, also if it is in no group.
+    pub places: HashMap<OrderId, PlaceId>,
     /// The log index from before the first order was read.
-    index: u64,
-    /// The versions of the members' drops, whose limits decide whether a group is over one.
-    drop_versions: BTreeMap<DropId, u64>,
+    pub index: u64,
 }
 
 impl Findings {
-    pub fn new(groups: Vec<Vec<Member>>, index: u64) -> Self {
-        let mut drop_versions: BTreeMap<DropId, u64> = BTreeMap::new();
-        for member in groups.iter().flatten() {
-            // A drop that changed between two steps of the read must count as changed.
-            let version = drop_versions.entry(member.drop_id).or_insert(member.drop_version);
-            *version = member.drop_version.min(*version);
-        }
-        Findings { groups, index, drop_versions }
-    }
+    /// The orders whose sales have changed since, and the members of groups whose drops have, because the limits of those
+    /// decide whether a group is over one. Absent if they are more than `limit`.
+    pub fn changed_orders(
+        &self,
+        view: &dyn View,
+        creator_id: AccountId,
+        limit: usize,
+    ) -> Result<Option<BTreeSet<OrderId>>, FatalError> {
+        let changes = sales::changes(view, creator_id, (self.index, OrderId::from_u128(u128::MAX)), limit + 1)?;
+        let mut changed: BTreeSet<OrderId> = changes.into_iter().map(|(_, id)| id).collect();
 
-    fn is_current(&self, view: &dyn View, creator_id: AccountId) -> Result<bool, FatalError> {
-        if !sales::changes(view, creator_id, (self.index, OrderId::from_u128(u128::MAX)), 1)?.is_empty() {
-            return Ok(false);
+        let mut by_drop: BTreeMap<DropId, Vec<&Member>> = BTreeMap::new();
+        for member in self.groups.iter().flatten() {
+            by_drop.entry(member.drop_id).or_default().push(member);
         }
-        for (id, version) in &self.drop_versions {
-            if drops::get(view, *id)?.is_none_or(|drop| drop.version != *version) {
-                return Ok(false);
-            }
+        for (id, members) in by_drop {
+            let version = drops::get(view, id)?.map(|drop| drop.version);
+            let outdated = members.into_iter().filter(|member| Some(member.drop_version) != version);
+            changed.extend(outdated.map(|member| member.order_id));
         }
-        Ok(true)
+        Ok(if changed.len() > limit { None } else { Some(changed) })
     }
 }
 
@@ -55,7 +59,8 @@ struct ByMemory;
 
 impl Weighter<AccountId, Arc<Findings>> for ByMemory {
     fn weight(&self, _: &AccountId, findings: &Arc<Findings>) -> u64 {
-        (ENTRY_BYTES + MEMBER_BYTES * findings.groups.iter().map(Vec::len).sum::<usize>()) as u64
+        let members: usize = findings.groups.iter().map(Vec::len).sum();
+        (ENTRY_BYTES + MEMBER_BYTES * members + PLACE_BYTES * findings.places.len()) as u64
     }
 }
 
@@ -68,10 +73,9 @@ impl Default for KnownGroups {
 }
 
 impl KnownGroups {
-    /// Absent if a sale or a limit has changed since they were found.
-    pub(super) fn get(&self, view: &dyn View, creator_id: AccountId) -> Result<Option<Arc<Findings>>, FatalError> {
-        let Some(findings) = self.0.get(&creator_id) else { return Ok(None) };
-        Ok(findings.is_current(view, creator_id)?.then_some(findings))
+    /// They may be [outdated](Findings::changed_orders).
+    pub(super) fn get(&self, creator_id: AccountId) -> Option<Arc<Findings>> {
+        self.0.get(&creator_id)
     }
 
     pub(super) fn insert(&self, creator_id: AccountId, findings: Arc<Findings>) {

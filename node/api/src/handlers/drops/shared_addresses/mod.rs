@@ -4,20 +4,18 @@
 mod building;
 mod known;
 mod limits;
+mod own;
 mod paging;
 
 use std::collections::{BTreeMap, HashSet};
-use std::sync::Arc;
 
 use axum::extract::{Path, State};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::notifying::messaging;
 use livedrop_domain::selling::orders::{self, Order, Position, Status};
-use livedrop_domain::selling::sales::{self, Filter, Scope};
 use livedrop_domain::selling::{drops, shipping};
-use livedrop_domain::{AccountId, DropId, FatalError, Feature, OrderId, Timestamp, View};
+use livedrop_domain::{AccountId, DropId, FatalError, Feature, OrderId, View};
 use livedrop_proto::rest;
-use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::shared_addresses::{self as api, ORDERS_MAX};
 use livedrop_serializers::format;
 use livedrop_telemetry::spawn_blocking;
@@ -27,17 +25,16 @@ use super::parse_id;
 use super::status::ensure_owner;
 use crate::AppState;
 use crate::handlers::delivery::{decrypt_postal, disclosure};
-use crate::handlers::sales::catch_up;
 use crate::handlers::sales::drop_cache::DropCache;
 use crate::long_reads::{LongRead, STEP_ORDERS};
 use crate::middleware::identity::Seller;
 use crate::pagination::Paged;
 use crate::problem::Problem;
 use crate::response::ApiResponse;
-use building::{Building, join_similar};
-use known::Findings;
+use building::{Building, PlaceId, join_similar};
 pub use known::KnownGroups;
 use limits::LimitUse;
+pub use own::list_own;
 use paging::{GroupPage, Rest};
 
 /// Keeps the key for spellings apart from anything else that is derived from the same secret.
@@ -80,6 +77,14 @@ struct Buildings {
 }
 
 impl Buildings {
+    /// Each order with the [place](Building::place_id) that it goes to.
+    fn places(&self, key: &[u8; 32]) -> impl Iterator<Item = (OrderId, PlaceId)> {
+        self.members.iter().flat_map(move |(building, members)| {
+            let place = building.place_id(key);
+            members.iter().map(move |member| (member.order_id, place))
+        })
+    }
+
     /// Each group has its newest order first.
     fn into_groups(mut self, key: &[u8; 32]) -> Vec<Vec<Member>> {
         for (building, members) in &mut self.members {
@@ -112,49 +117,6 @@ pub async fn list(
     }
     let groups = find_groups(&state, buildings).await?;
     Ok(respond(&state, &read, &paged, groups).await?.at(found.index))
-}
-
-/// List the addresses to which several unshipped orders of any of the caller's drops go.
-pub async fn list_own(
-    State(state): State<AppState>,
-    Seller(creator_id): Seller,
-    paged: Paged<Rest>,
-) -> Result<ApiResponse<rest::List<api::SharedAddress>>, Problem> {
-    let index = catch_up(&state, &paged.headers, paged.consistency, Consistency::Linearizable).await?;
-    let read = state.begin_long_read().await?;
-    let known = read_state(&*state.backend, |view| state.shared_addresses().get(view, creator_id))?;
-    let findings = match known.value {
-        Some(findings) => findings,
-        None => {
-            // Spellings without a key must not outlast the first moments of a cluster, which has none yet.
-            let has_key = spelling_key(&state)?.is_some();
-            let groups = find_groups(&state, unshipped_orders(&state, &read, creator_id).await?).await?;
-            let findings = Arc::new(Findings::new(groups, known.index));
-            if has_key {
-                state.shared_addresses().insert(creator_id, Arc::clone(&findings));
-            }
-            findings
-        }
-    };
-    Ok(respond(&state, &read, &paged, findings.groups.clone()).await?.at(index))
-}
-
-async fn unshipped_orders(state: &AppState, read: &LongRead<'_>, creator_id: AccountId) -> Result<Buildings, Problem> {
-    let mut buildings = Buildings::default();
-    let mut before = Some((Timestamp::NEVER, OrderId::from_u128(0)));
-    while let Some(end) = before {
-        let step = move |view: &dyn View| {
-            let range = (Timestamp(0), OrderId::from_u128(0))..end;
-            let found = sales::list(view, Scope::Creator(creator_id), Filter::ToShip, range, STEP_ORDERS)?;
-            let last = found.last().filter(|_| found.len() == STEP_ORDERS).copied();
-            let found = found.iter().map(|(_, id)| orders::get(view, *id)).collect::<Result<Vec<_>, _>>()?;
-            Ok((with_addresses(view, found.into_iter().flatten())?, last))
-        };
-        let (paid, last) = read.step(step).await?;
-        add_members(state, paid, &mut buildings).await?;
-        before = last;
-    }
-    Ok(buildings)
 }
 
 /// The key of spellings. Cursors end up in the logs of proxies, where nobody may test them for an address.
