@@ -37,7 +37,7 @@ const IDLE_SHARE: f64 = 0.15;
 pub struct GrowthArgs {
     #[command(flatten)]
     run: RunArgs,
-    /// Products in the small shop; each hundred come with 40 orders and followers, 10 drops and 5 discount codes
+    /// Products in the small shop; each hundred come with 40 orders and followers, and 10 drops
     #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(20..=10_000))]
     products: u32,
 }

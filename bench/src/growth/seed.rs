@@ -17,6 +17,8 @@ const THREADS: usize = 32;
 /// The most that the API takes in a batch.
 const PRODUCTS_PER_BATCH: u32 = 500;
 const UNITS_PER_DROP: u32 = 4;
+/// A seller can have 200 discount codes, so the large shop needs room for ten times these and for those of the samples.
+const CODES: u32 = 15;
 
 const COLOURS: [&str; 8] = ["amber", "black", "coral", "green", "indigo", "ochre", "silver", "white"];
 const THINGS: [&str; 8] = ["basket", "bowl", "candle", "jacket", "lantern", "poster", "scarf", "teapot"];
@@ -33,7 +35,7 @@ pub struct Size {
 impl Size {
     pub fn with_products(products: u32) -> Self {
         let drops = products / 10;
-        Size { products, orders: drops * UNITS_PER_DROP, drops, codes: products / 20 }
+        Size { products, orders: drops * UNITS_PER_DROP, drops, codes: CODES }
     }
 
     pub fn times(self, factor: u32) -> Self {
