@@ -6,11 +6,11 @@ use futures_util::future::BoxFuture;
 use livedrop_domain::machine::event_log;
 use livedrop_domain::machine::scheduler::{
     LeaderClock, REWIND_MIN_MS, Retention, Tick, audit_trail_needs_trim, deletion_time, event_log_needs_trim,
-    is_draw_due, is_due_besides_draws, needs_backfill, needs_clock,
+    is_draw_due, is_due_besides_draws, is_expiry_due, is_other_work_due, needs_backfill, needs_clock,
 };
 use livedrop_domain::operating::members;
 use livedrop_domain::selling::{drops, outages};
-use livedrop_domain::{Command, FatalError, Request, Timestamp};
+use livedrop_domain::{Command, FatalError, Reply, Request, Timestamp};
 use livedrop_store::{ReadView, Reader};
 use tokio_util::sync::CancellationToken;
 
@@ -115,8 +115,9 @@ async fn propose_due_ticks(consensus: &Consensus, reader: &Reader, proposer: &Pr
                     .unwrap_or(limits.event_log);
         }
         let trimming = trims.then_some(limits);
-        // A tick that used up its budget leaves work behind, which the next check finds immediately.
-        while is_tick_due(reader, trimming, times_in(0)) {
+        // What a tick leaves behind or brings about is done immediately. What has expired since waits for the next poll.
+        let mut expiries = Expiries::Count;
+        while is_tick_due(reader, trimming, expiries, times_in(0)) {
             if !has_zones {
                 has_zones = zones::prepare_journal(reader, proposer, clock.now()).await;
             }
@@ -129,9 +130,10 @@ async fn propose_due_ticks(consensus: &Consensus, reader: &Reader, proposer: &Pr
                 .with_clock(leader);
             let tick = Tick { lacks_zones: (!has_zones).then_some(true), ..tick };
             let request = Request::new(format!("clock-{}", leader.now.0), Command::Scheduler(tick));
-            if proposer.propose(request).await.is_err() {
-                break;
-            }
+            let Ok(outcome) = proposer.propose(request).await else { break };
+            let had_budget_left = matches!(outcome.result, Ok(Reply::Scheduler(report)) if !report.more);
+            expiries = if had_budget_left { Expiries::Wait } else { Expiries::Count };
+
             // A draw among a million takes thousands of ticks. Without pauses purchases would wait for each of them.
             let can_wait = |view: &ReadView<'_>| {
                 let times = times_in(0);
@@ -144,7 +146,7 @@ async fn propose_due_ticks(consensus: &Consensus, reader: &Reader, proposer: &Pr
             }
         }
         if trims {
-            quiet_since = (!is_tick_due(reader, None, times_in(LOOKAHEAD_MS))).then_some(applied);
+            quiet_since = (!is_tick_due(reader, None, Expiries::Count, times_in(LOOKAHEAD_MS))).then_some(applied);
         }
         if let Some(delay) = time_to_opening(reader, times_in(0).entry) {
             every.reset_after(delay);
@@ -184,8 +186,15 @@ impl Times {
     }
 }
 
+/// Whether expired holds, keys and the like are a reason for a tick. One that has another reason handles them all the same.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Expiries {
+    Count,
+    Wait,
+}
+
 /// Whether a tick has something to do: a task is due, or more is stored than `trimming` keeps.
-fn is_tick_due(reader: &Reader, trimming: Option<RetentionLimits>, times: Times) -> bool {
+fn is_tick_due(reader: &Reader, trimming: Option<RetentionLimits>, expiries: Expiries, times: Times) -> bool {
     let due = |view: &ReadView<'_>| {
         let deleting = times.deleting(view)?;
         let is_long = |keeping: RetentionLimits| {
@@ -196,7 +205,8 @@ fn is_tick_due(reader: &Reader, trimming: Option<RetentionLimits>, times: Times)
         };
         Ok::<_, FatalError>(
             trimming.map_or(Ok(false), is_long)?
-                || is_due_besides_draws(view, times.entry, deleting)?
+                || expiries == Expiries::Count && is_expiry_due(view, times.entry, deleting)?
+                || is_other_work_due(view, times.entry, deleting)?
                 || is_draw_due(view, times.entry)?
                 || outages::needs_pulse(view, times.entry)?
                 || needs_backfill(view)?

@@ -127,27 +127,38 @@ pub fn is_draw_due(view: &dyn View, now: Timestamp) -> Result<bool, FatalError> 
 
 /// Whether other work is due, if the [`deletion_time`] is `deleting`.
 pub fn is_due_besides_draws(view: &dyn View, now: Timestamp, deleting: Timestamp) -> Result<bool, FatalError> {
+    Ok(is_expiry_due(view, now, deleting)? || is_other_work_due(view, now, deleting)?)
+}
+
+/// Whether something has expired of which a sale makes one for each purchase or buyer. They expire as steadily as they were
+/// made, so a tick for each few would cost more than the work itself.
+pub fn is_expiry_due(view: &dyn View, now: Timestamp, deleting: Timestamp) -> Result<bool, FatalError> {
     let progress = sweep_progress(view)?;
     // A corrected clock can be before the progress.
     let from = |progress: Option<Timestamp>| progress.unwrap_or_default().min(deleting);
+    Ok(orders::first_due_hold(view, progress.holds, now)?.is_some()
+        || idempotency::first_due(view, progress.keys.min(deleting), deleting)?.is_some()
+        || webhooks::first_expired(view, from(progress.deliveries), deleting)?.is_some()
+        || notifications::first_expired(view, from(progress.notifications), deleting)?.is_some()
+        || messaging::first_expired(view, progress.mails.unwrap_or_default(), now)?.is_some()
+        || accounts::first_expired(view, progress.sessions.unwrap_or_default(), now)?.is_some()
+        || accounts::first_expired_guest(view, from(progress.guests), deleting)?.is_some()
+        || claims::first_due(view, deleting)?.is_some())
+}
+
+/// Whether work is due that is neither [an expiry](is_expiry_due) nor [of a draw](is_draw_due).
+pub fn is_other_work_due(view: &dyn View, now: Timestamp, deleting: Timestamp) -> Result<bool, FatalError> {
     Ok(!drops::due(view, now, 1)?.is_empty()
         || drops::is_restore_unfinished(view)?
         || sellers::has_work(view)?
         || outages::is_pending(view)?
-        || orders::first_due_hold(view, progress.holds, now)?.is_some()
         || orders::first_due_reminder(view, now)?.is_some()
         || !drops::pending_cancellations(view, 1)?.is_empty()
         || !accounts::pending_releases(view, 1)?.is_empty()
         || !waitlist::due(view, 1)?.is_empty()
         || waitlist::is_review_due(view, now)?
         || claims::is_paid_share_due(view, now)?
-        || idempotency::first_due(view, progress.keys.min(deleting), deleting)?.is_some()
-        || webhooks::first_expired(view, from(progress.deliveries), deleting)?.is_some()
-        || notifications::first_expired(view, from(progress.notifications), deleting)?.is_some()
-        || messaging::first_expired(view, progress.mails.unwrap_or_default(), now)?.is_some()
         || !webhooks::pending_cleanups(view, 1)?.is_empty()
-        || accounts::first_expired(view, progress.sessions.unwrap_or_default(), now)?.is_some()
-        || accounts::first_expired_guest(view, from(progress.guests), deleting)?.is_some()
         || accounts::any_due(view, now)?
         || reports::first_expired(view, deleting)?.is_some()
         || crate::catalogue::products::first_expired(view, deleting)?.is_some()
@@ -155,6 +166,5 @@ pub fn is_due_besides_draws(view: &dyn View, now: Timestamp, deleting: Timestamp
         || sales::has_changed_buyers(view)?
         || sales::has_renamed_drops(view)?
         || drops::has_seller_changes(view)?
-        || claims::first_due(view, deleting)?.is_some()
         || accounts::any_signing_key_expired(view, now)?)
 }
