@@ -8,16 +8,21 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use metrics::Gauge;
+use tokio::runtime::Handle;
 use tokio::sync::{Notify, Semaphore};
-use tokio::time::{Instant, timeout};
+use tokio::time::{Instant, sleep, timeout};
 
 use super::lane::Lane;
 use super::queue::Queue;
 use super::submitter::Submitter;
 use super::{Item, WritePathLimits};
 
-/// The longest that a batch waits for more commands.
+/// The longest that a batch waits for the callers of the last one.
 const MAX_BATCH_DELAY: Duration = Duration::from_millis(1);
+/// The longest that it then waits while the callers' threads are busy, and how often it looks at them. Tokio rounds the latter
+/// up to the next millisecond.
+const MAX_BUSY_DELAY: Duration = Duration::from_millis(4);
+const BUSY_INTERVAL: Duration = Duration::from_micros(100);
 /// Smaller batches are not worth waiting for.
 const MIN_ITEMS_TO_WAIT_FOR: usize = 8;
 /// How often late commands are refused while all batches are in flight.
@@ -127,6 +132,7 @@ impl Batcher {
                 return;
             }
             self.wait_for_batch().await;
+            self.wait_while(|| is_saturated(&submitter.caller_runtime)).await;
             let items = self.take_batch();
             let commands = items.iter().map(Item::commands).sum();
             submitter.commands_under_way.fetch_add(commands, Ordering::Relaxed);
@@ -174,6 +180,20 @@ impl Batcher {
         let _late = timeout(MAX_BATCH_DELAY, self.shared.wait_for_items(self.last_batch_len)).await;
     }
 
+    /// Lets the batch grow for a moment while its callers are too busy to act on an outcome anyway. Most of what an entry costs
+    /// does not depend on its size, so fewer entries leave them more CPU time.
+    async fn wait_while(&self, are_callers_busy: impl Fn() -> bool) {
+        if self.last_batch_len < MIN_ITEMS_TO_WAIT_FOR {
+            return;
+        }
+
+        let latest = Instant::now() + MAX_BUSY_DELAY;
+        let has_room = || self.shared.lock().queue.commands() < self.limits.batch_commands;
+        while are_callers_busy() && has_room() && Instant::now() < latest {
+            sleep(BUSY_INTERVAL).await;
+        }
+    }
+
     pub(super) fn take_batch(&mut self) -> Vec<Item> {
         let mut state = self.shared.lock();
         state.wake_at = usize::MAX;
@@ -183,6 +203,13 @@ impl Batcher {
         self.last_batch_len = items.len();
         items
     }
+}
+
+/// Whether no thread of the runtime waits for work.
+fn is_saturated(runtime: &Handle) -> bool {
+    let metrics = runtime.metrics();
+    // A thread counts each time that it parks or is unparked, so an odd count means that it is parked.
+    (0..metrics.num_workers()).all(|worker| metrics.worker_park_unpark_count(worker).is_multiple_of(2))
 }
 
 impl Drop for Batcher {
@@ -233,6 +260,17 @@ mod tests {
             push(&sender, items);
             assert_eq!(poll!(pin!(batcher.wait_for_batch())).is_pending(), waits, "{items}");
             batcher.wait_for_batch().await;
+            assert_eq!(batcher.take_batch().len(), items);
+        }
+    }
+
+    #[tokio::test]
+    async fn a_batch_waits_for_busy_callers_only_under_load_and_while_it_has_room() {
+        let (sender, mut batcher) = new(limits(50, 100));
+        for (items, is_busy, waits) in [(20, true, false), (20, false, false), (20, true, true), (50, true, false)] {
+            push(&sender, items);
+            assert_eq!(poll!(pin!(batcher.wait_while(|| is_busy))).is_pending(), waits, "{items}");
+            batcher.wait_while(|| is_busy).await;
             assert_eq!(batcher.take_batch().len(), items);
         }
     }

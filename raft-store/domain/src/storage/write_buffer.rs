@@ -255,6 +255,7 @@ pub struct RowKey {
 }
 
 impl RowKey {
+    #[inline]
     pub fn new(bytes: &[u8]) -> RowKey {
         let mut head = [0; INLINE_BYTES];
         let inline_len = bytes.len().min(INLINE_BYTES);
@@ -263,6 +264,7 @@ impl RowKey {
         RowKey { inline: head, len: bytes.len().min(INLINE_BYTES + 1) as u8, heap }
     }
 
+    #[inline]
     pub fn bytes(&self) -> &[u8] {
         match &self.heap {
             Some(heap) => heap,
@@ -290,6 +292,7 @@ impl RowKey {
     }
 
     /// The inline bytes as three numbers, which compare much faster.
+    #[inline]
     fn sort_key(&self) -> (u8, u128, u128) {
         let [prefix, rest @ ..] = &self.inline;
         let (first, second) = rest.split_at(16);
@@ -300,6 +303,7 @@ impl RowKey {
 
 impl Ord for RowKey {
     /// With equal inline bytes, the shorter key comes first.
+    #[inline]
     fn cmp(&self, other: &Self) -> Ordering {
         let heads = self.sort_key().cmp(&other.sort_key());
         heads.then(self.len.cmp(&other.len)).then_with(|| self.heap.cmp(&other.heap))
@@ -307,6 +311,7 @@ impl Ord for RowKey {
 }
 
 impl PartialOrd for RowKey {
+    #[inline]
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         Some(self.cmp(other))
     }
