@@ -25,6 +25,7 @@ pub struct Reader<'a> {
     has_only_pieces: BTreeMap<ProductId, bool>,
     last_sales: BTreeMap<DropId, BTreeMap<Good, Order>>,
     free: OpenDrops,
+    newest_ids: BTreeMap<ProductId, Option<DropId>>,
     /// The newest drops of products, as main drops with their batches.
     newest: BTreeMap<DropId, DropWithBatches>,
     item_keys: BTreeMap<DropId, BTreeMap<Good, String>>,
@@ -44,6 +45,7 @@ impl<'a> Reader<'a> {
             has_only_pieces: BTreeMap::new(),
             last_sales: BTreeMap::new(),
             free: OpenDrops::default(),
+            newest_ids: BTreeMap::new(),
             newest: BTreeMap::new(),
             item_keys: BTreeMap::new(),
             awaited: BTreeMap::new(),
@@ -83,6 +85,10 @@ impl<'a> Reader<'a> {
     /// The units that planned drops await, by their main drops.
     pub fn awaited_in_drops(&mut self, good: &Good) -> Result<BTreeMap<DropId, u64>, FatalError> {
         let mut by_drop = BTreeMap::new();
+        if self.newest_drop_id(good.product_id)?.is_none() {
+            return Ok(by_drop);
+        }
+
         for good in table::spellings(self.view, good)? {
             for id in table::drop_ids(self.view, &good, DropList::Open)? {
                 let by_good = match self.awaited.entry(id) {
@@ -117,10 +123,9 @@ impl<'a> Reader<'a> {
 
     /// The key of a good's item in the newest drop of its product, or else in a drop that still offers it.
     pub fn item_key(&mut self, good: &Good) -> Result<Option<String>, FatalError> {
+        let Some(newest_id) = self.newest_drop_id(good.product_id)? else { return Ok(None) };
         let spellings = table::spellings(self.view, good)?;
-        if let Some(id) = fresh::newest_drop_id(self.view, good.product_id)?
-            && let Some(key) = self.key_in(id, &spellings)?
-        {
+        if let Some(key) = self.key_in(newest_id, &spellings)? {
             return Ok(Some(key));
         }
 
@@ -143,8 +148,15 @@ impl<'a> Reader<'a> {
         Ok(spellings.iter().find_map(|good| keys.get(good)).cloned())
     }
 
+    fn newest_drop_id(&mut self, product_id: ProductId) -> Result<Option<DropId>, FatalError> {
+        Ok(match self.newest_ids.entry(product_id) {
+            Entry::Occupied(known) => *known.get(),
+            Entry::Vacant(unknown) => *unknown.insert(fresh::newest_drop_id(self.view, product_id)?),
+        })
+    }
+
     fn newest_drop(&mut self, product_id: ProductId) -> Result<Option<&DropWithBatches>, FatalError> {
-        let Some(id) = fresh::newest_drop_id(self.view, product_id)? else { return Ok(None) };
+        let Some(id) = self.newest_drop_id(product_id)? else { return Ok(None) };
         Ok(Some(match self.newest.entry(id) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(unknown) => {

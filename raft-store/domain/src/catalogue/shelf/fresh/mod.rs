@@ -16,15 +16,13 @@ use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, ProductId
 
 /// A sale by link tells neither whether a product keeps nor how large its batch is, unless it has had no other drop.
 pub(super) fn newest_drop_id(view: &dyn View, product_id: ProductId) -> Result<Option<DropId>, FatalError> {
+    let Some(newest) = drops::ids_of_product(view, product_id, 1)?.pop() else { return Ok(None) };
     let newest_listed = if Feature::ListedIndexes.is_active(view)? {
         drops::listed(view, Filter::of_product(product_id), None, 1)?.pop()
     } else {
         version_9::newest_listed(view, product_id)?
     };
-    if let Some(drop) = newest_listed {
-        return Ok(Some(drop.id));
-    }
-    Ok(drops::ids_of_product(view, product_id, 1)?.pop())
+    Ok(Some(newest_listed.map_or(newest, |drop| drop.id)))
 }
 
 /// Calls the products fresh that a command of a drop names. Rejects: `NotFound`. Emits `products::Edited`.
