@@ -72,6 +72,9 @@ async fn quote_refund_receipt_and_exports_agree_by_line() {
     for (body, field) in [
         (json!({"units": 1}), "/units"),
         (json!({"lines": []}), "/lines"),
+        (json!({"lines": null}), "/lines"),
+        (json!({"amount": null}), "/amount"),
+        (json!({"units": null, "restock": true}), "/units"),
         (json!({"lines": cups(4)}), "/lines/0/units"),
         (json!({"lines": [{"sku": "vase", "units": 1}]}), "/lines/0/sku"),
         (json!({"lines": cups(1), "shipping": true, "amount": 1}), "/amount"),

@@ -8,8 +8,9 @@ detail-refundable-changed = Für diese Bestellung gab es inzwischen eine andere 
 
 field-shipment-exists = gehört zu einer anderen Sendung dieser Bestellung
 field-no-shipping-left = lässt sich nicht erstatten: Es sind keine Versandkosten mehr offen
-field-restock-shipped = geht nach dem Versand oder der Abholung nicht mehr; füge Retouren dem Bestand des Drops hinzu
+field-restock-shipped = geht nach dem Versand oder der Abholung nicht mehr; sende stattdessen returned, wenn die Stücke wieder bei dir sind
 field-nothing-to-refund = muss mindestens 1 sein, außer du erstattest Versandkosten oder einen Betrag
+field-null-refund = darf nicht null sein; lass es weg, um den ganzen Rest zu erstatten
 field-no-lines = muss mindestens eine Position nennen; lass es für die ganze Bestellung weg
 field-line-of-order = muss die SKU einer Position der Bestellung sein und darf nur einmal vorkommen
 field-line-units-left = muss zwischen 1 und { $left } liegen

@@ -8,8 +8,9 @@ detail-refundable-changed = Another refund was made for this order in the meanti
 
 field-shipment-exists = belongs to another shipment of this order
 field-no-shipping-left = cannot be refunded: there is no shipping cost left
-field-restock-shipped = is not possible once the order was shipped or collected; add returned units to the stock of the drop
+field-restock-shipped = is not possible once the order was shipped or collected; send returned in its place if the units are back with you
 field-nothing-to-refund = must be at least 1, unless shipping or an amount is refunded
+field-null-refund = must not be null; leave it out to refund all that is left
 field-no-lines = must name at least one line; leave it out for the whole order
 field-line-of-order = must be the sku of a line of the order, and be named only once
 field-line-units-left = must be 1 to { NUMBER($left, useGrouping: "false") }

@@ -8,8 +8,9 @@ detail-refundable-changed = Entretanto se ha hecho otro reembolso de este pedido
 
 field-shipment-exists = pertenece a otro envío de este pedido
 field-no-shipping-left = no se puede reembolsar: no quedan gastos de envío
-field-restock-shipped = no es posible una vez enviado o recogido el pedido; añade las unidades devueltas a las existencias del drop
+field-restock-shipped = no es posible una vez enviado o recogido el pedido; indica returned en su lugar si ya tienes las unidades de vuelta
 field-nothing-to-refund = debe ser al menos 1, salvo que reembolses los gastos de envío o un importe
+field-null-refund = no puede ser null; omítelo para reembolsar todo lo que queda
 field-no-lines = debe indicar al menos una línea; omítelo para el pedido completo
 field-line-of-order = debe ser el SKU de una línea del pedido y aparecer solo una vez
 field-line-units-left = debe estar entre 1 y { $left }

@@ -14,6 +14,7 @@ use livedrop_proto::rest::{Consistency, models};
 use livedrop_serializers::bill_json::taxes_shape;
 use livedrop_serializers::format;
 use livedrop_translations::text;
+use serde_json::Value;
 
 use super::line_units::{checked_lines, parse_line_units};
 use super::order_response;
@@ -119,6 +120,9 @@ pub async fn create(
         keep_units: body.keep_units,
     };
     let mut items = checked_items(named, lines.as_deref())?;
+    if named == Named::default() && lines.is_none() {
+        ensure_no_null_part(&headers, &context.body)?;
+    }
     if body.returned == Some(true) {
         items.are_returned = Some(true);
     }
@@ -145,6 +149,17 @@ pub async fn create(
     let ((order, payment), commit) = refunded.map_err(|problem| about_items(problem, items))?;
     state.trace_to_order(&context.request_id, order.id);
     Ok(order_response(&state, None, StatusCode::ACCEPTED, &order, Some(&payment))?.at(commit))
+}
+
+/// JavaScript writes a number that it could not compute as `null`. Taken as absent, that would refund everything.
+fn ensure_no_null_part(headers: &HeaderMap, body: &[u8]) -> Result<(), Problem> {
+    let fields: Value = body::parse(headers, body)?;
+    for part in ["/amount", "/units", "/lines", "/shipping", "/shipping_amount"] {
+        if fields.pointer(part).is_some_and(Value::is_null) {
+            return Err(Problem::field(part, text("field-null-refund")));
+        }
+    }
+    Ok(())
 }
 
 /// Rejects a return that would cancel a unit which is still to be sent, while a delivered one has come back. Its buyer
