@@ -71,6 +71,27 @@ fn assert_has_no_money(page: &PageResponse, path: &str) {
 }
 
 #[tokio::test]
+async fn whoever_ships_is_told_of_an_address_that_may_have_changed_since_the_slip() {
+    let (shop, mut mira) = busy_shop().await;
+    let link = new_link(&mut mira).await;
+    let kim = open(Browser::new(&shop), &link).await;
+    shop.call("ben", "PUT /v1/orders/ord_2/address", address("Benno Kahl")).await;
+
+    for (mut browser, folder) in [(mira, "/studio"), (kim, "/staff")] {
+        for (path, warnings) in [
+            ("shipping", 1),
+            ("shipping/ship?order=ord_1", 0),
+            ("shipping/ship?order=ord_1&order=ord_2", 1),
+            ("orders/ord_1", 0),
+            ("orders/ord_2", 1),
+        ] {
+            let page = browser.get(&format!("{folder}/{path}")).await;
+            assert_eq!(page.text.matches("Check your label").count(), warnings, "{folder}/{path}");
+        }
+    }
+}
+
+#[tokio::test]
 async fn every_page_that_a_helper_can_reach_has_no_money_and_no_way_into_the_studio() {
     let (shop, mut mira) = busy_shop().await;
     super::ship(&shop, "ord_2", "JD01").await;

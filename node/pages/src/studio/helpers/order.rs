@@ -7,7 +7,7 @@ use crate::forms::address;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::studio::orders::order::SellerOrder;
+use crate::studio::orders::order::{SellerOrder, change_warning};
 use crate::studio::orders::row::{Item, items_left};
 use crate::studio::orders::status::{Badge, delivery_badges};
 use crate::studio::shipping::shipment::ShipmentView;
@@ -19,6 +19,7 @@ struct OrderPage {
     order: SellerOrder,
     list_url: &'static str,
     badges: Vec<Badge>,
+    warning: Option<&'static str>,
     items: Vec<Item>,
     address: Vec<String>,
     shipments: Vec<ShipmentView>,
@@ -31,6 +32,7 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
         frame: context.frame(),
         list_url: if sale.pickup.is_some() { "/staff/shipping/pickups" } else { "/staff/shipping" },
         badges: delivery_badges(sale),
+        warning: change_warning(sale),
         items: items_left(&sale.lines),
         address: sale.address.as_ref().map(|known| address::lines(&known.postal())).unwrap_or_default(),
         shipments: sale.shipments.iter().map(|shipment| ShipmentView::new(sale, shipment)).collect(),

@@ -199,6 +199,12 @@ pub fn open_withdrawal(sale: &Sale) -> Option<&Time> {
     sale.withdrawn_at.as_ref().filter(|_| sale.is_withdrawal_open())
 }
 
+/// A slip or a label may have been printed before the buyer's change.
+pub fn change_warning(sale: &Sale) -> Option<&'static str> {
+    let is_changed = sale.changed_by_buyer_at.is_some() && sale.fulfillment == Fulfillment::ToShip;
+    is_changed.then(|| t("sales-changed-by-buyer"))
+}
+
 /// Whether two orders that were joined still go to one place. Joining ignores case and spacing.
 pub fn is_same_address(one: Option<&ShippingAddress>, other: Option<&ShippingAddress>) -> bool {
     let letters = |address: &ShippingAddress| {

@@ -31,6 +31,8 @@ pub struct OrderRow {
     pub badges: Vec<Badge>,
     /// Further lines below its items.
     pub notes: Vec<String>,
+    /// What to check before it is shipped.
+    pub warning: Option<&'static str>,
     /// The page of its latest shipment, in the list of shipped orders.
     pub shipment_url: Option<String>,
 }

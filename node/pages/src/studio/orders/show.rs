@@ -10,7 +10,7 @@ use livedrop_proto::rest::orders::{Dispute, OrderStatus};
 use livedrop_proto::rest::sales::SaleEventKind;
 use serde::Deserialize;
 
-use super::order::{SellerOrder, open_withdrawal};
+use super::order::{SellerOrder, change_warning, open_withdrawal};
 use super::status::{Badge, badges};
 use super::{rates, timeline};
 use crate::forms::address;
@@ -164,8 +164,7 @@ fn warnings(order: &SellerOrder) -> Vec<String> {
     let withdrawal = open_withdrawal(&order.sale).map(|at| text(words).with("date", format::date(at)).to_string());
     let rehearsal = order.is_open_rehearsal().then(|| t("sales-rehearsal").to_owned());
     let hold = order.sale.shipping_hold.map(|_| t("sales-on-hold-note").to_owned());
-    let is_changed = order.sale.changed_by_buyer_at.is_some() && order.is_to_ship();
-    let change = is_changed.then(|| t("sales-changed-by-buyer").to_owned());
+    let change = change_warning(&order.sale).map(str::to_owned);
     dispute.into_iter().chain(withdrawal).chain(rehearsal).chain(hold).chain(change).collect()
 }
 

@@ -28,6 +28,7 @@ impl Parcel {
         OrderRow {
             reference: references.join(" + "),
             items: items_to_deliver(&self.orders().flat_map(|order| order.lines.clone()).collect::<Vec<_>>()),
+            warning: self.orders().find_map(|order| order.warning),
             ..self.first.to_row(now)
         }
     }

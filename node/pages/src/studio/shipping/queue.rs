@@ -13,7 +13,7 @@ use livedrop_proto::rest::sales::{ListSales, Sale, SaleFilter};
 use crate::render::format;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::studio::orders::order::SellerOrder;
+use crate::studio::orders::order::{SellerOrder, change_warning};
 use crate::studio::orders::query::{Found, read_up_to, unless_upgrading};
 use crate::studio::orders::row::{OrderRow, items_to_deliver};
 use crate::studio::orders::scope::Scope;
@@ -38,12 +38,14 @@ pub struct OrderToShip {
     /// The tracking numbers of its earlier parcels.
     pub used_numbers: Vec<String>,
     pub revision: u32,
+    pub warning: Option<&'static str>,
 }
 
 impl OrderToShip {
     pub fn of_sale(sale: Sale) -> Self {
         OrderToShip {
             buyer: sale.buyer_label().unwrap_or_default().to_owned(),
+            warning: change_warning(&sale),
             id: sale.id,
             address: sale.address,
             note: sale.note,
@@ -70,6 +72,7 @@ impl OrderToShip {
             withdrawn_lines: Vec::new(),
             used_numbers: Vec::new(),
             revision: parcel.revision.unwrap_or_default(),
+            warning: None,
         }
     }
 
@@ -82,6 +85,7 @@ impl OrderToShip {
             items: items_to_deliver(&self.lines),
             country: self.address.as_ref().map(|address| address.country.clone()).unwrap_or_default(),
             age: format::ago(now, &self.ordered_at),
+            warning: self.warning,
             ..OrderRow::default()
         }
     }
