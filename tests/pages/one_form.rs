@@ -263,3 +263,19 @@ async fn a_cart_takes_its_code_to_another_browser_and_the_first_one_learns_where
     }
     assert_has(&app.page().await.text, &["open in another browser", "Continue here"]);
 }
+
+#[tokio::test]
+async fn the_live_confirmation_knows_the_email_address_that_was_given_with_the_payment() {
+    let shop = shop().await;
+    let mut kim = Buyer::new(stranger(&shop)).await;
+    let url = format!("/live?order={}", kim.url.trim_start_matches("/orders/"));
+    let mut stream = kim.browser.connect(&url).await;
+    stream.read_until("id: ").await;
+
+    kim.press("address", &WHOLE).await;
+    kim.press("pay", &WHOLE).await;
+    assert_eq!(kim.state(&shop).await[0], "confirmed");
+
+    let shown = stream.read_until("class=\"order-email\"").await;
+    assert!(shown.contains("kim@demo.example") && !shown.contains("belongs to someone else"), "{shown}");
+}

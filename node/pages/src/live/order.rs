@@ -119,7 +119,10 @@ impl OrderPoller {
                 CHECKOUT_CHANGED
             } else {
                 let announcement = announcement(before.as_ref(), &order);
-                let order = OrderFragment::load(&self.context, order, Input::default()).await.ok()?;
+                // A guest gives the email address only when paying, which is after the page has connected.
+                let api = self.context.api();
+                let context = self.context.with_account(api.clone(), &api.read_account(false).await.ok()?.account);
+                let order = OrderFragment::load(&context, order, Input::default()).await.ok()?;
                 sse_message(&OrderUpdate { order, announcement })
             };
             // The browser sends the id when it reconnects.
