@@ -11,7 +11,7 @@ pub(super) struct Recount {
     pub changes: Vec<ShelfChange>,
     /// The units on the shelf afterwards.
     pub on_shelf: u64,
-    /// Why a count of the list is not taken.
+    /// Why a count of the list is not taken, or may be wrong.
     pub note: Option<InputError>,
 }
 
@@ -53,6 +53,17 @@ impl Recount {
                     "a count is kept, because the file may include units that are in a drop; change it on the shelf"
                 ));
             } else {
+                let sold = count.map_or(0, |count| count.sold);
+                if units > counted && sold > 0 {
+                    recount.note = Some(invalid!(
+                        "input-note-counts-sold",
+                        "a count rises from {counted} to {units}; check that the file leaves out what was sold here: {sold}",
+                        counted,
+                        units,
+                        sold
+                    ));
+                }
+
                 // A sale or a new drop since the counts were read must not be overwritten.
                 let change = ShelfChange::builder().kind(ShelfChangeKind::Counted).units(units).expected(counted);
                 recount.changes.push(change.maybe_variant(variant).build());

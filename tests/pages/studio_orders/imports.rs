@@ -1,10 +1,11 @@
 //! Imports in the studio: a preview first, with columns that can be assigned.
 
-use livedrop_in_process_shop::Import;
+use livedrop_in_process_shop::{Import, euros};
+use serde_json::json;
 
 use super::super::browser::Browser;
-use super::super::sample_shop::sample_shop;
-use super::{address, assert_page, buy, reference, shop_that_ships};
+use super::super::sample_shop::{add_drop_of, sample_shop};
+use super::{address, assert_page, buy, reference, shop_that_ships, submit};
 
 const PRODUCTS: &str = "/studio/products/import";
 
@@ -52,6 +53,30 @@ async fn quantities_fill_only_the_shelf_of_new_products() {
         on_shelf.sort_unstable();
         assert_eq!(on_shelf, [3, 4, 6], "{rows}");
     }
+}
+
+#[tokio::test]
+async fn a_count_that_the_preview_keeps_is_not_replaced_after_its_drop_has_sold_out() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    shop.add_product("mira", "prd_cup", json!({"name": "Cup", "price": euros(900), "on_shelf": 12})).await;
+    add_drop_of(&shop, "cup", "prd_cup", json!({"stock": 2, "per_customer_limit": 2, "low_stock_threshold": 0})).await;
+    let on_shelf = async || {
+        shop.get("mira", "/v1/me/shelves?product_ids=prd_cup").await["items"][0]["counts"][0]["on_shelf"].clone()
+    };
+
+    let list = [("table", "Name,Price,Qty\nCup,9,12\n"), ("currency", "EUR"), ("replace_counts", "on")];
+    let preview = mira.submit_form(PRODUCTS, PRODUCTS, &[&list[..], &[("step", "preview")]].concat()).await;
+    assert_page(&preview, 200, &["a count is kept"]);
+    shop.reserve("ada", "ord_cups", "drp_cup", 2).await;
+    shop.pay("ada", "ord_cups").await;
+
+    let import = [&list[..], &[("step", "import")]].concat();
+    let again = submit(&mut mira, &preview, PRODUCTS, &import).await;
+    assert_page(&again, 200, &["Nothing was imported", "rises from 10 to 12"]);
+    assert_eq!(on_shelf().await, 10);
+    assert_page(&submit(&mut mira, &again, PRODUCTS, &import).await, 200, &["Counts replaced: 1."]);
+    assert_eq!(on_shelf().await, 12);
 }
 
 #[tokio::test]

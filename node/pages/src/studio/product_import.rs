@@ -1,5 +1,7 @@
 //! Imports products from the export of another shop, or from a spreadsheet.
 
+use std::hash::{DefaultHasher, Hasher};
+
 use askama::Template;
 use http::StatusCode;
 use livedrop_proto::rest::models::Product;
@@ -28,6 +30,10 @@ struct ImportPage {
     /// Whether the preview has products that exist, so that the options matter.
     has_existing: bool,
     preview: Option<ListPreview>,
+    /// Identifies the counts that the preview says are replaced.
+    counts_version: String,
+    /// Whether the seller asked to import, but has not seen these counts.
+    has_unseen_counts: bool,
     refused: Option<String>,
     imported: Option<Imported>,
 }
@@ -66,6 +72,8 @@ impl ImportPage {
             options: PlanOptions::default(),
             has_existing: false,
             preview: None,
+            counts_version: String::new(),
+            has_unseen_counts: false,
             refused: None,
             imported: None,
         }
@@ -82,6 +90,7 @@ pub async fn show(context: RequestContext) -> Result<Page, PageError> {
 pub async fn import(context: RequestContext, fields: UploadForm) -> Result<Page, PageError> {
     context.require_creator()?;
     let form = ListForm::new(&fields);
+    let shown_counts = fields.field("counts_version").map(str::to_owned);
     let mut page = ImportPage {
         currency: fields.field("currency").unwrap_or_default().trim().to_uppercase(),
         options: PlanOptions {
@@ -107,7 +116,12 @@ pub async fn import(context: RequestContext, fields: UploadForm) -> Result<Page,
     let entries = file.catalog(currency);
     let existing = own_products(&context, ProductPlan::queries(&entries)).await?;
     let plan = ProductPlan::new(&entries, &existing, page.options);
-    if form.wants_preview {
+
+    // A sale or the end of a drop since the preview can change which counts are replaced.
+    page.counts_version = counts_version(&plan);
+    let is_other_plan = shown_counts.is_some_and(|shown| shown != page.counts_version);
+    page.has_unseen_counts = !form.wants_preview && is_other_plan && !plan.counts.is_empty();
+    if form.wants_preview || page.has_unseen_counts {
         let as_sentence = |why| sentence(&translated(why).to_string());
         let mut preview = form.preview_of(&file, ListKind::Products, plan.preview(&entries));
         preview.quantities_note = file.quantities_note().map(as_sentence);
@@ -151,6 +165,14 @@ pub async fn import(context: RequestContext, fields: UploadForm) -> Result<Page,
     }
     page.imported = Some(imported);
     Page::render(&page)
+}
+
+fn counts_version(plan: &ProductPlan) -> String {
+    let mut hasher = DefaultHasher::new();
+    for (_, item) in &plan.counts {
+        hasher.write(&serde_json::to_vec(item).expect("API types serialize to JSON"));
+    }
+    format!("{:x}", hasher.finish())
 }
 
 /// The products that any of the queries finds, newest first.
