@@ -45,7 +45,7 @@ fn explain_missing(error: CommandError, typed: &str) -> CommandError {
         CommandError::Report(report) if report.exit == Exit::NotFound && is_order => CommandError::new(
             Exit::NotFound,
             report.what,
-            "no such order was found. An old order that was never paid is found only by its id, `ord_…`",
+            "no such order was found. An unpaid order without a recent payment attempt is found only by its id, `ord_…`",
             "check the spelling, or list the buyer's orders with `livedropctl order list --account ID`",
         ),
         CommandError::Report(report) if report.exit == Exit::NotFound => CommandError::new(
