@@ -8,9 +8,9 @@ detail-refundable-changed = Un autre remboursement a été effectué entre-temps
 
 field-shipment-exists = correspond à un autre envoi de cette commande
 field-no-shipping-left = ne peut pas être remboursé : il ne reste aucuns frais de port
-field-restock-shipped = n'est plus possible après l'expédition ou le retrait ; envoyez returned à la place si les articles vous sont revenus
+field-restock-shipped = n'est plus possible après l'expédition ou le retrait ; envoyez returned à la place si les articles vous sont revenus
 field-nothing-to-refund = doit être au moins 1, sauf si vous remboursez les frais de port ou un montant
-field-null-refund = ne peut pas être null ; omettez-le pour rembourser tout ce qui reste
+field-null-refund = ne peut pas être null ; omettez-le pour rembourser tout ce qui reste
 field-no-lines = doit indiquer au moins une ligne ; omettez-le pour toute la commande
 field-line-of-order = doit être le SKU d'une ligne de la commande et ne figurer qu'une fois
 field-line-units-left = doit être entre 1 et { $left }
