@@ -7,6 +7,8 @@ use std::ops::Range;
 use livedrop_domain::machine::scheduler::{self, Tick};
 use livedrop_in_process_shop::{Shop, euros, text_at};
 use serde_json::{Value, json};
+use tokio::runtime;
+use tokio::task::{spawn_blocking, yield_now};
 
 use super::browser::Browser;
 use super::rendering::{BUYER_PAGES, CREATOR_PAGES, OPERATOR_PAGES, PUBLIC_PAGES, busy_shop};
@@ -131,9 +133,22 @@ async fn count_rows(shop: &Shop, mut request: impl AsyncFnMut()) -> usize {
     shop.call("fan", "POST /v1/orders", json!({"drop_id": "drp_busy", "quantity": 1})).await;
     shop.advance(101);
 
-    shop.backend().take_reads();
+    finish_background_reads(shop).await;
     request().await;
     shop.backend().take_reads()
+}
+
+/// The event streams and the index of buyers read on their own, which must not count for the next request.
+async fn finish_background_reads(shop: &Shop) {
+    loop {
+        // The runtime has one blocking thread, so this waits for the work that other tasks have given it.
+        yield_now().await;
+        spawn_blocking(|| ()).await.expect("the runtime is running");
+        yield_now().await;
+        if shop.backend().take_reads() == 0 {
+            return;
+        }
+    }
 }
 
 /// The most rows that each request examines for any of its callers.
@@ -170,13 +185,16 @@ async fn count_all(shop: &Shop) -> BTreeMap<String, usize> {
     counts
 }
 
-#[tokio::test]
-async fn ten_times_the_history_costs_no_request_more_rows() {
-    let shop = shop().await;
-    add_history(&shop, 0..SMALL).await;
-    let small = count_all(&shop).await;
-    add_history(&shop, SMALL..LARGE).await;
-    let large = count_all(&shop).await;
+#[test]
+fn ten_times_the_history_costs_no_request_more_rows() {
+    let runtime = runtime::Builder::new_current_thread().enable_all().max_blocking_threads(1).build().unwrap();
+    let (small, large) = runtime.block_on(async {
+        let shop = shop().await;
+        add_history(&shop, 0..SMALL).await;
+        let small = count_all(&shop).await;
+        add_history(&shop, SMALL..LARGE).await;
+        (small, count_all(&shop).await)
+    });
 
     let mut findings = Vec::new();
     for (request, few) in &small {
