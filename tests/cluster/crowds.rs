@@ -37,7 +37,9 @@ async fn run_opening(test: &str, sale: opening::Sale, kill_leader: bool) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_visitor_of_an_opening_gets_a_true_result() {
-    run_opening("every_visitor_of_an_opening_gets_a_true_result", RACE, false).await;
+    let mut seed = seed("every_visitor_of_an_opening_gets_a_true_result");
+    let size = opening::Parameters { earlier_orders: 100, ..small_opening(RACE) };
+    opening::run(Options::three(), &mut seed, size).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

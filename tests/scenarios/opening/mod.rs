@@ -13,6 +13,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, bail, ensure};
 use futures_util::future::try_join_all;
+use futures_util::stream::{self, StreamExt, TryStreamExt};
 use livedrop_harness::api::Account;
 use livedrop_harness::browser::Tls;
 use livedrop_harness::browser::html::pattern;
@@ -48,8 +49,9 @@ pub(crate) const ROOM_OPEN_FOR: Duration = Duration::from_secs(29 * 60);
 const CHOICES: u64 = 3;
 /// How many pieces an entrant picks.
 const PICKS: usize = 5;
-/// Earlier orders come from one address and a few accounts, whose rate limits must allow them.
+/// Earlier orders come from one address and one account, whose rate limits must allow them.
 const EARLIER_ORDERS_BURST: usize = 100_000_000;
+const EARLIER_ORDERS_AT_ONCE: usize = 64;
 /// In a race, the nodes together may take this many times the CPU time of the load.
 const CPU_RATIO_MAX: f64 = 2.0;
 /// On full nodes, results may take this many times as long (p99).
@@ -229,7 +231,7 @@ async fn run_on(
     let (creator, drop_id) = schedule_drop(cluster, &size).await?;
     let people = import_people(cluster, seed, &size).await?;
     if size.earlier_orders > 0 {
-        place_earlier_orders(cluster, size.earlier_orders).await?;
+        place_earlier_orders(cluster, &creator, size.earlier_orders).await?;
         report.add_line(format!("{} orders of another drop were placed first", size.earlier_orders));
     }
     let mut groups = start_groups(cluster, relay, &size, &people, &drop_id).await?;
@@ -281,10 +283,21 @@ async fn schedule_drop(cluster: &Cluster, size: &Parameters) -> Result<(Account,
 }
 
 /// Fills the nodes' memory with recent rows that have nothing to do with the opening.
-async fn place_earlier_orders(cluster: &Cluster, orders: usize) -> Result<()> {
-    let command = ["bench", "purchase", "--units", &orders.to_string()].map(str::to_owned);
-    cluster.run_livedropctl(&command).await?;
-    Ok(())
+async fn place_earlier_orders(cluster: &mut Cluster, creator: &Account, orders: usize) -> Result<()> {
+    let leader = cluster.wait_leader(STATE_TIMEOUT).await?;
+    let api = cluster.api();
+    let node = cluster.url(leader);
+    let product = api.create_product(node, creator).await?;
+    let drop_id = api.open_drop(node, creator, &product, orders as u64, 0).await?;
+    let buyer = api.open_account(node, "earlier", "buyer").await?;
+
+    let url = format!("{node}/v1/orders");
+    let place = async |number: usize| {
+        let order = json!({ "drop_id": drop_id, "quantity": 1 });
+        let placed = api.post_keyed(&url, &buyer, &format!("earlier-{number}"), order).await?;
+        placed.expect_status(201, "placing an earlier order").map(drop)
+    };
+    stream::iter(0..orders).map(place).buffer_unordered(EARLIER_ORDERS_AT_ONCE).try_collect().await
 }
 
 /// Every other visitor gets an account. In a race each presses at a random moment.
