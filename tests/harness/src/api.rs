@@ -18,6 +18,8 @@ use crate::wait;
 
 /// The request timeout, well above the server's limit of 2 s.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
+/// A node closes a connection without a first request after 10 s, and a request that is sent at that moment fails.
+const POOL_IDLE_TIMEOUT: Duration = Duration::from_secs(5);
 const RETRY_PAUSE: Duration = Duration::from_millis(100);
 
 /// The password of every test account. It meets the server's rules.
@@ -90,7 +92,8 @@ impl Api {
     }
 
     fn build(client: ClientBuilder) -> Result<Self> {
-        Ok(Self { client: client.pool_max_idle_per_host(1024).no_proxy().build()?, forwarded_for: None })
+        let client = client.pool_max_idle_per_host(1024).pool_idle_timeout(POOL_IDLE_TIMEOUT).no_proxy();
+        Ok(Self { client: client.build()?, forwarded_for: None })
     }
 
     /// The same client with an `X-Forwarded-For` header, which the nodes trust or not.
