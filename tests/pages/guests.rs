@@ -139,6 +139,25 @@ async fn protected_drops_and_draws_need_the_code_first() {
 }
 
 #[tokio::test]
+async fn whoever_waits_for_a_code_is_told_while_emails_are_late() {
+    let shop = shop_with_terms(json!({"protected": true})).await;
+    for is_late in [false, true] {
+        if is_late {
+            shop.report_late_mail();
+        }
+
+        let buying = press(&mut stranger(&shop), BUY, &[KIM]).await;
+        let signing_in = stranger(&shop).get("/code?sent=yes").await;
+        let follow = "/creators/usr_mira/follow";
+        let following = stranger(&shop).submit_form(follow, follow, &[ADA]).await;
+        for page in [buying, signing_in, following] {
+            assert!(page.text.contains("one-time-code"), "{}", page.text);
+            assert_eq!(page.text.contains("emails are late"), is_late, "{}", page.text);
+        }
+    }
+}
+
+#[tokio::test]
 async fn the_countdown_takes_the_code_beforehand() {
     let shop = shop_with_terms(json!({"protected": true, "starts_at": "2026-11-23T13:20:00Z"})).await;
     let (mut kim, verify) = (stranger(&shop), "/drops/drp_live/verify");

@@ -49,6 +49,7 @@ pub const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "draws",
             "drops",
             "orders",
+            "outages",
             "shipping",
         ],
     ),

@@ -209,6 +209,11 @@ impl AppState {
         HttpService::new(self.clone(), router, pages, limits)
     }
 
+    /// Whether emails were late at this node's latest check.
+    pub fn has_late_mail(&self) -> bool {
+        self.doctor.as_ref().is_some_and(|doctor| doctor.has_late_mail())
+    }
+
     /// The metrics of this node in the Prometheus text format; `None` if metrics are disabled.
     pub fn exposition(&self) -> Option<String> {
         let metrics = self.metrics.as_ref()?;

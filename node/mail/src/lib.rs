@@ -39,6 +39,7 @@ mod retries;
 mod theme;
 pub mod undelivered;
 mod unproven;
+mod unsent_offers;
 mod worker;
 mod writing;
 

@@ -29,7 +29,7 @@ use super::pace::{Pace, Priority};
 use super::relay::Delivery;
 use super::unproven::UnprovenMailboxes;
 use super::writing::Written;
-use super::{Mailer, failure_log, metrics, retries, undelivered};
+use super::{Mailer, failure_log, metrics, retries, undelivered, unsent_offers};
 use livedrop_blob_store::address_keys::AddressKeys;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
@@ -146,6 +146,8 @@ impl MailWorker {
             }
             let waking = ended.clone().run_until_cancelled_owned(retries::wake(self.clone(), mailer.clone()));
             tokio::spawn(waking.metered_as_caller());
+            let extending = ended.clone().run_until_cancelled_owned(unsent_offers::extend(self.clone()));
+            tokio::spawn(extending.metered_as_caller());
             let sender = NewsSender::new(self.clone(), mailer.clone(), pace, news.clone(), ended);
             let turn = self.news_sender.clone();
             tokio::spawn(
@@ -238,6 +240,10 @@ impl MailWorker {
     /// Records whether the relay accepts connections.
     pub(super) fn set_relay_up(&self, priority: Priority, is_up: bool) {
         self.is_down[priority as usize].store(!is_up, Ordering::Relaxed);
+    }
+
+    pub(super) fn is_relay_up(&self, priority: Priority) -> bool {
+        !self.is_down[priority as usize].load(Ordering::Relaxed)
     }
 
     fn report_relay(&self) {

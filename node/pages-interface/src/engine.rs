@@ -24,6 +24,9 @@ pub trait Engine: Send + Sync + 'static {
     /// The log index that this node has applied.
     fn applied(&self) -> u64;
 
+    /// Whether emails are late, because of the relay or its rate.
+    fn has_late_mail(&self) -> bool;
+
     /// The width and the height of an uploaded picture.
     fn picture_size(&self, picture_id: &str) -> Option<(u32, u32)>;
 

@@ -239,6 +239,10 @@ impl Engine for PageEngine {
         self.state.backend.applied()
     }
 
+    fn has_late_mail(&self) -> bool {
+        self.state.has_late_mail()
+    }
+
     fn picture_size(&self, picture_id: &str) -> Option<(u32, u32)> {
         let id = picture_id.parse().ok()?;
         let file = read_state(&*self.state.backend, |view| pictures::get(view, id)).ok()?.value?.file?;

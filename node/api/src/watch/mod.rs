@@ -82,12 +82,11 @@ pub(super) fn report(state: &AppState, range: Range) -> Result<Now, FatalError> 
         .last_minute(has_gap(load::window_start(now)..timeline.seconds().end));
 
     let queues = state.doctor.as_ref().map(|doctor| doctor.queue_totals()).unwrap_or_default();
-    let has_late_mail = state.doctor.as_ref().is_some_and(|doctor| doctor.has_late_mail());
     let (services, rest) = last_minute.services(&queues);
     Ok(Now::builder()
         .node_id(state.node_id.to_string())
         .at(format::time(now))
-        .status(status::assess(&nodes, state.backend.health().writes_blocked, &services, has_late_mail))
+        .status(status::assess(&nodes, state.backend.health().writes_blocked, &services, state.has_late_mail()))
         .range_seconds(range.seconds)
         .step_seconds(range.step_seconds)
         .totals(totals.build())

@@ -125,3 +125,24 @@ async fn a_message_that_the_relay_never_takes_ends_as_outdated() {
     assert_eq!(message.status, Status::Outdated);
     assert_eq!(message.queued, Some(QueuedMails { failed: 2, ..QueuedMails::default() }));
 }
+
+#[tokio::test]
+async fn an_offer_outlasts_a_relay_that_is_down_for_longer_than_the_offer() {
+    let shop = Shop::start(updates::sold_out()).await;
+    shop.relay.plan(|plan| plan.always(Step::Connect, Fault::HangUp));
+    shop.backend.execute(payments::Cancel { order_id: OrderId::from_u128(1), buyer_id: buyer(1) });
+    shop.wait_for("the email of the offer", |shop| shop.mail(2)).await;
+
+    let left_ms = |shop: &Shop| {
+        let offer = read_state(&*shop.backend, |view| orders::get(view, OrderId::from_u128(2))).unwrap().value;
+        offer.unwrap().held_until().since_ms(shop.backend.now())
+    };
+    let offered_ms = left_ms(&shop);
+    for _ in 0..2 {
+        shop.backend.advance(offered_ms * 3 / 4);
+        shop.wait_for("the extension", |shop| (left_ms(shop) == offered_ms).then_some(())).await;
+    }
+
+    shop.relay.plan(|plan| plan.clear());
+    shop.sent_mail(2).await;
+}

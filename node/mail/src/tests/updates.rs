@@ -7,7 +7,7 @@ use super::super::content;
 use super::*;
 
 /// Buyer 1 holds all units, and buyer 2 waits for five.
-fn sold_out() -> FakeBackend {
+pub(super) fn sold_out() -> FakeBackend {
     let backend = backend(2);
     place(&backend, 1, 100);
     backend.execute(waitlist::Command::Join(Join {

@@ -153,6 +153,10 @@ impl ApiClient {
         self.api.engine.now()
     }
 
+    pub fn has_late_mail(&self) -> bool {
+        self.api.engine.has_late_mail()
+    }
+
     /// See [`Engine::picture_size`].
     pub fn picture_size(&self, picture_id: &str) -> Option<(u32, u32)> {
         self.api.engine.picture_size(picture_id)

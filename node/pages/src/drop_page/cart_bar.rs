@@ -62,6 +62,7 @@ pub struct CartBar<'a> {
     offers_confirmation: bool,
     is_signed_in: bool,
     has_outbox: bool,
+    has_late_mail: bool,
     hidden: Vec<(&'static str, String)>,
 }
 
@@ -190,6 +191,7 @@ impl<'a> CartBar<'a> {
             offers_confirmation: identifies && will_need_code(context, drop),
             is_signed_in: account.is_some() && !context.lacks_address(),
             has_outbox: context.has_outbox(),
+            has_late_mail: context.api().has_late_mail(),
             hidden,
         }
     }

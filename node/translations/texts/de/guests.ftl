@@ -5,6 +5,7 @@
 guest-needs-cookies = Dieser Shop braucht Cookies. Erlaube sie und versuch es noch einmal.
 guest-available-again = Bei deinem Versuch war nichts mehr da, jetzt ist es verfügbar. Versuch es noch einmal.
 guest-no-email = Dein Konto hat keine E-Mail-Adresse. Gib zuerst auf der Seite deiner Bestellung eine an.
+account-code-late = Einige unserer E-Mails verspäten sich gerade. Wenn dein Code nicht ankommt, fordere bitte später einen neuen an.
 account-code-wait = Keine neue E-Mail? Nimm den letzten Code, den du bekommen hast. Nach vielen Anfragen gibt es bis zu eine Stunde lang keinen neuen: Fordere ihn dann noch einmal an.
 account-code-sent = Gib den 6-stelligen Code ein, den wir an <bdi>{ $email }</bdi> geschickt haben.
 account-outbox-open = E-Mails der Demo öffnen

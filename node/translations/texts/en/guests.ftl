@@ -5,6 +5,7 @@
 guest-needs-cookies = This shop needs cookies. Allow them, then try again.
 guest-available-again = None were left when you tried, but it is available now. Try again.
 guest-no-email = Your account has no email address. Add one on the page of your order first.
+account-code-late = Some of our emails are late right now. If your code doesn't arrive, please ask for a new one later.
 account-code-wait = No new email? Use the latest code you received. After many requests, you have to wait up to an hour before you can request another.
 account-code-sent = Enter the 6-digit code we emailed to <bdi>{ $email }</bdi>.
 account-outbox-open = Open the demo's emails

@@ -5,6 +5,7 @@
 guest-needs-cookies = Esta tienda necesita cookies. Permítelas e inténtalo de nuevo.
 guest-available-again = No quedaba nada cuando lo intentaste, pero ya está disponible. Inténtalo de nuevo.
 guest-no-email = Tu cuenta no tiene correo electrónico. Añade uno primero en la página de tu pedido.
+account-code-late = Algunos de nuestros correos llegan con retraso en este momento. Si tu código no llega, pide otro más tarde.
 account-code-wait = ¿No llega otro correo? Usa el último código que recibiste. Tras muchas solicitudes, hay que esperar hasta una hora para pedir otro.
 account-code-sent = Escribe el código de 6 cifras que enviamos a <bdi>{ $email }</bdi>.
 account-outbox-open = Abrir los correos de la demo

@@ -5,6 +5,7 @@
 guest-needs-cookies = Cette boutique a besoin de cookies. Autorisez-les, puis réessayez.
 guest-available-again = Il n'en restait plus lors de votre tentative, mais c'est disponible à présent. Réessayez.
 guest-no-email = Votre compte n'a pas d'adresse e-mail. Ajoutez-en une sur la page de votre commande.
+account-code-late = Certains de nos e-mails ont du retard en ce moment. Si votre code n'arrive pas, demandez-en un autre plus tard.
 account-code-wait = Pas de nouvel e-mail ? Utilisez le dernier code reçu. Après de nombreuses demandes, il faut attendre jusqu'à une heure pour en demander un autre.
 account-code-sent = Saisissez le code à 6 chiffres envoyé à <bdi>{ $email }</bdi>.
 account-outbox-open = Ouvrir les e-mails de la démo

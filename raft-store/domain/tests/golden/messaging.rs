@@ -3,10 +3,10 @@
 use livedrop_domain::machine::batch::BatchBuilder;
 use livedrop_domain::notifying::messaging::{
     AddDevice, Advance, AnswerInvitation, Broadcast, Channel, Channels, Command, CreatorUsage, Cutoff, Device, Enqueue,
-    FinishedRange, GivenBack, GoneDevice, Invitation, InvitationCounts, InvitationStatus, Invite, Keys, Kind, Mail,
-    MailResult, MailState, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail, NextRange, Progress,
-    QueueNews, RecordMail, Rejection, RemoveDevices, Reply, RequestMail, Requests, Resend, ResendAll, SetChannels,
-    SignInByCode, TakenRange, Wake,
+    ExtendOffers, FinishedRange, GivenBack, GoneDevice, Invitation, InvitationCounts, InvitationStatus, Invite, Keys,
+    Kind, Mail, MailResult, MailState, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail, NextRange,
+    Progress, QueueNews, RecordMail, Rejection, RemoveDevices, Reply, RequestMail, Requests, Resend, ResendAll,
+    SetChannels, SignInByCode, TakenRange, Wake,
 };
 use livedrop_domain::people::accounts::{self, VerifyEmail};
 use livedrop_domain::selling::shipping::SealedAddress;
@@ -50,6 +50,7 @@ pub fn retries() -> Vec<domain::Command> {
         ResendAll { ids: vec![MAIL] }.into(),
         Wake { ids: vec![MAIL], unblocked: vec![BUYER] }.into(),
         QueueNews { drop_id: DROP, kind: Kind::Opening, accounts: vec![BUYER], retry_in_ms: 60_000 }.into(),
+        ExtendOffers { ids: vec![MAIL] }.into(),
     ]
 }
 

@@ -208,6 +208,7 @@ variants! { commands of Command:
     Command::Messaging(messaging::Command::ResendAll(_)) => "messaging::ResendAll",
     Command::Messaging(messaging::Command::Wake(_)) => "messaging::Wake",
     Command::Messaging(messaging::Command::QueueNews(_)) => "messaging::QueueNews",
+    Command::Messaging(messaging::Command::ExtendOffers(_)) => "messaging::ExtendOffers",
 }
 
 variants! { replies of Reply:

@@ -1,6 +1,7 @@
 //! The typed calls of pages, recorded and refused like the requests that they stand for.
 
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 use futures_util::future::BoxFuture;
 use livedrop_api::PageEngine;
@@ -23,6 +24,11 @@ impl Shop {
     /// The engine of the first node. Of the faults, only refusals apply to it.
     pub fn engine(&self) -> Arc<dyn Engine> {
         Arc::new(FaultyEngine { shop: self.clone(), engine: PageEngine::new(self.0.nodes[0].state.clone()) })
+    }
+
+    /// Tells pages what the doctor would, which does not run here.
+    pub fn report_late_mail(&self) {
+        self.0.has_late_mail.store(true, Ordering::Relaxed);
     }
 }
 
@@ -59,6 +65,10 @@ impl Engine for FaultyEngine {
 
     fn applied(&self) -> u64 {
         self.engine.applied()
+    }
+
+    fn has_late_mail(&self) -> bool {
+        self.shop.0.has_late_mail.load(Ordering::Relaxed)
     }
 
     fn read_account<'a>(&'a self, call: Call<'a>, checks_inbox: bool) -> Pending<'a, SignedIn> {

@@ -21,7 +21,7 @@ mod sales;
 mod workers;
 
 use std::collections::HashMap;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use axum::Router;
@@ -100,6 +100,7 @@ struct Inner {
     tokens: Mutex<HashMap<String, String>>,
     /// Numbers the idempotency keys of [`Shop::call`].
     calls: AtomicU64,
+    has_late_mail: AtomicBool,
 }
 
 impl Shop {
@@ -123,6 +124,7 @@ impl Shop {
             names: Mutex::default(),
             tokens: Mutex::default(),
             calls: AtomicU64::new(0),
+            has_late_mail: AtomicBool::new(false),
         }))
     }
 

@@ -614,7 +614,7 @@ fn messaging_event(
         }
         ResumeInvitations(it) => Some(event(operator_actor(operator), Action::InvitationsResumed, it.creator_id, "")),
         AddKeys(_) | RequestMail(_) | Enqueue(_) | RecordMail(_) | Advance(_) | MarkUnreachable(_) => None,
-        RecordMessage(_) | ChangeNews(_) | Wake(_) | QueueNews(_) => None,
+        RecordMessage(_) | ChangeNews(_) | Wake(_) | QueueNews(_) | ExtendOffers(_) => None,
         SetChannels(_) | SetCreatorChannels(_) | AddDevice(_) | RemoveDevices(_) => None,
         AnswerInvitation(it) => match &it.accept {
             // It opens an account.

@@ -198,6 +198,7 @@ fn messaging_actor(command: &messaging::Command) -> Option<AccountId> {
         AddKeys(_) | RequestMail(_) | Enqueue(_) | RecordMail(_) | Resend(_) | Advance(_) => None,
         ReplaceSecret(_) | ReportBounces(_) | ResumeInvitations(_) | RecordMessage(_) | ChangeNews(_) => None,
         MarkUnreachable(_) | SignInByCode(_) | AnswerInvitation(_) | ResendAll(_) | Wake(_) | QueueNews(_) => None,
+        ExtendOffers(_) => None,
     }
 }
 

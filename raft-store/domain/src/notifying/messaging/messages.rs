@@ -58,6 +58,8 @@ pub enum Command {
     Wake(#[n(0)] Wake),
     #[n(57)]
     QueueNews(#[n(0)] QueueNews),
+    #[n(58)]
+    ExtendOffers(#[n(0)] ExtendOffers),
 }
 
 /// Replaces [`Keys::signing_secret`] after a theft.
@@ -284,6 +286,13 @@ pub struct Wake {
     /// Accounts whose address was blocked just before the relay turned out to refuse everybody.
     #[n(1)]
     pub unblocked: Vec<AccountId>,
+}
+
+/// Proposed by the leader while it cannot use the relay: the offers of these mails get back the time that they have waited.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct ExtendOffers {
+    #[n(0)]
+    pub ids: Vec<MailId>,
 }
 
 /// Proposed by the leader: these people did not get their mail from a broadcast, and are to get it from the mail queue.
@@ -535,6 +544,7 @@ replies! {
     Resend(Resend) -> Mail { Reply::Resent(mail) => mail }
     ResendAll(ResendAll) -> () { Reply::Accepted => () }
     Wake(Wake) -> () { Reply::Accepted => () }
+    ExtendOffers(ExtendOffers) -> () { Reply::Accepted => () }
     QueueNews(QueueNews) -> () { Reply::Accepted => () }
     Advance(Advance) -> bool { Reply::Advanced { is_taken } => is_taken }
     MarkUnreachable(MarkUnreachable) -> () { Reply::Accepted => () }

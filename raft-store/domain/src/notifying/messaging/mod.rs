@@ -41,6 +41,7 @@ mod senders;
 mod subscriptions;
 mod table;
 mod types;
+mod unsent_offers;
 mod usage;
 
 pub use bounces::{InvitationDelivery, invitation_delivery};
@@ -49,11 +50,11 @@ pub use failed::failed_mails;
 pub(crate) use failed::{backfill, needs_backfill, skip_backfill_if_empty, wrongly_indexed};
 pub(crate) use guests::apply_to_account;
 pub use messages::{
-    AddDevice, AddKeys, Advance, AnswerInvitation, Bounce, ChangeNews, Command, Enqueue, FinishedRange, GivenBack,
-    GoneDevice, Invite, InviteCounts, MailResult, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail,
-    NewsChange, NextRange, QueueNews, RecordMail, RecordMessage, Rejection, RemoveDevices, ReplaceSecret, Reply,
-    ReportBounces, RequestMail, Resend, ResendAll, ResumeInvitations, SetChannels, SetCreatorChannels, SignInByCode,
-    Wake,
+    AddDevice, AddKeys, Advance, AnswerInvitation, Bounce, ChangeNews, Command, Enqueue, ExtendOffers, FinishedRange,
+    GivenBack, GoneDevice, Invite, InviteCounts, MailResult, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation,
+    NewMail, NewsChange, NextRange, QueueNews, RecordMail, RecordMessage, Rejection, RemoveDevices, ReplaceSecret,
+    Reply, ReportBounces, RequestMail, Resend, ResendAll, ResumeInvitations, SetChannels, SetCreatorChannels,
+    SignInByCode, Wake,
 };
 pub use news_mails::broadcast_of;
 pub(crate) use notices::{mail_about_order, mail_about_unmatched_withdrawal, mail_reporter};
@@ -70,9 +71,11 @@ pub use table::{
 };
 pub use types::{
     ANSWER_MAX, BATCH_MAX, Broadcast, CODE_GUESSES, Channel, Channels, Cutoff, DEVICES_MAX, Device, ENDPOINT_MAX,
-    INVITATIONS_MAX, Invitation, InvitationCounts, InvitationStatus, Keys, Kind, Mail, MailState, Progress, RANGES_MAX,
-    RETENTION_MS, Requests, SENDING_MS, TRIES_MAX, TRIES_MS, TakenRange, WAKE_ACCOUNTS_MAX, WAKES_MAX,
+    INVITATIONS_MAX, Invitation, InvitationCounts, InvitationStatus, Keys, Kind, Mail, MailState, OFFER_URGENCY,
+    Progress, RANGES_MAX, RETENTION_MS, Requests, SENDING_MS, TRIES_MAX, TRIES_MS, TakenRange, WAKE_ACCOUNTS_MAX,
+    WAKES_MAX,
 };
+pub use unsent_offers::offer_to_extend;
 pub use usage::{CreatorUsage, Usage, creator_usage, usage};
 
 use crate::foundation::transaction::Tx;
@@ -88,6 +91,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::Resend(command) => resend::resend(tx, entry, &command),
         Command::ResendAll(command) => resend::resend_all(tx, entry, &command),
         Command::Wake(command) => resend::wake(tx, entry, &command),
+        Command::ExtendOffers(command) => unsent_offers::extend(tx, entry, &command),
         Command::QueueNews(command) => news_mails::queue(tx, entry, command),
         Command::Advance(command) => advance::advance(tx, entry, command),
         Command::ReportBounces(command) => bounces::report(tx, entry, command),

@@ -31,6 +31,8 @@ pub const TRIES_MS: u64 = 2 * DAY_MS;
 pub const SENDING_MS: u64 = 15_000;
 /// A mail that has failed again after so many wakes fails for a reason of its own, such as a mistyped domain.
 pub const WAKES_MAX: u32 = 3;
+/// The [urgency](Mail::urgency) of the mail about an offer.
+pub const OFFER_URGENCY: u8 = 5;
 /// The maximum number of accounts that one wake unblocks.
 pub const WAKE_ACCOUNTS_MAX: usize = 4;
 /// The maximum number of ranges of one channel of a broadcast that are taken at a time.
@@ -410,7 +412,7 @@ impl Mail {
     /// That of its kind, but 5 for offers, which only codes pass, and 6 for bulk updates, which pass only news.
     pub fn urgency(&self) -> u8 {
         match self.kind {
-            _ if self.goes_first.is_some() => 5,
+            _ if self.goes_first.is_some() => OFFER_URGENCY,
             Kind::Update if self.is_bulk() => 6,
             Kind::Message if !self.is_bulk() => Kind::Delayed.urgency(),
             kind => kind.urgency(),

@@ -204,7 +204,7 @@ pub(crate) fn extend_holds(tx: &mut Tx, entry: &Entry, budget: usize) -> Result<
                     break 'rows;
                 }
                 let meter = Meter::start(tx);
-                extend(tx, entry, &pending, id)?;
+                extend(tx, entry, &pending.outages, pending.ended_at, id)?;
                 spent += meter.cost(tx, 1);
                 tx.flush();
                 pending.next.ordinal += 1;
@@ -235,18 +235,29 @@ pub(crate) fn extend_ahead_of(tx: &mut Tx, entry: &Entry, command: &Command) -> 
         _ => return Ok(()),
     };
     let Some(pending) = pending(tx)? else { return Ok(()) };
-    extend(tx, entry, &pending, id)
+    extend(tx, entry, &pending.outages, pending.ended_at, id)
 }
 
-/// Gives an order the time that it has not got back yet.
-fn extend(tx: &mut Tx, entry: &Entry, pending: &Pending, id: OrderId) -> Result<(), FatalError> {
+/// Whether an outage that ends `now` could move the order's deadline.
+pub(crate) fn can_extend(order: &Order, now: Timestamp) -> bool {
+    let left_ms = order.held_until().since_ms(now);
+    (1..TIME_LEFT_MAX_MS).contains(&left_ms) && order.returned_time().ms < RETURNED_MAX_MS
+}
+
+/// Gives back the time between `from` and this entry to one order, whose buyer alone has lost it.
+pub(crate) fn extend_one(tx: &mut Tx, entry: &Entry, id: OrderId, from: Timestamp) -> Result<(), FatalError> {
+    extend(tx, entry, &[Outage { from, to: entry.now }], entry.now, id)
+}
+
+/// Gives an order the time that it has not got back yet. `ended_at` is the end of the newest outage.
+fn extend(tx: &mut Tx, entry: &Entry, outages: &[Outage], ended_at: Timestamp, id: OrderId) -> Result<(), FatalError> {
     let Some(order) = held_order(tx, id)? else { return Ok(()) };
     let returned = order.returned_time();
     if returned.ms >= RETURNED_MAX_MS {
         return Ok(());
     }
     // The entry behind a quiet shop's first purchase can be marked too, if that purchase was not applied yet.
-    if pending.ended_at.since_ms(order.created_at) < SILENCE_MS {
+    if ended_at.since_ms(order.created_at) < SILENCE_MS {
         return Ok(());
     }
     // The payment of a restored order may be among the lost writes, and its buyer must not be asked to pay again.
@@ -256,7 +267,7 @@ fn extend(tx: &mut Tx, entry: &Entry, pending: &Pending, id: OrderId) -> Result<
 
     let counted_until = returned.counted_until.max(order.created_at);
     let moved = |mut deadline| {
-        for outage in &pending.outages {
+        for outage in outages {
             deadline = Outage { from: outage.from.max(counted_until), ..*outage }.moved(deadline);
         }
         deadline
@@ -271,7 +282,7 @@ fn extend(tx: &mut Tx, entry: &Entry, pending: &Pending, id: OrderId) -> Result<
 
     let added_ms = held_until.since_ms(order.held_until()).max(waited_ms);
     if added_ms > 0 {
-        let returned = orders::ReturnedTime { ms: returned.ms + added_ms, counted_until: pending.ended_at };
+        let returned = orders::ReturnedTime { ms: returned.ms + added_ms, counted_until: ended_at };
         orders::return_time(tx, entry, order, held_until, returned);
     }
     Ok(())

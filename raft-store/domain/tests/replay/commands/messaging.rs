@@ -2,10 +2,10 @@
 //! placeholders for the current ones.
 
 use livedrop_domain::notifying::messaging::{
-    AddDevice, Advance, AnswerInvitation, Bounce, Channel, Command, Enqueue, FinishedRange, GivenBack, GoneDevice,
-    Invite, Keys, Kind, MailResult, MailState, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail,
-    NextRange, QueueNews, RecordMail, RemoveDevices, ReplaceSecret, ReportBounces, RequestMail, Resend, ResendAll,
-    ResumeInvitations, SetChannels, SetCreatorChannels, SignInByCode, Wake,
+    AddDevice, Advance, AnswerInvitation, Bounce, Channel, Command, Enqueue, ExtendOffers, FinishedRange, GivenBack,
+    GoneDevice, Invite, Keys, Kind, MailResult, MailState, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation,
+    NewMail, NextRange, QueueNews, RecordMail, RemoveDevices, ReplaceSecret, ReportBounces, RequestMail, Resend,
+    ResendAll, ResumeInvitations, SetChannels, SetCreatorChannels, SignInByCode, Wake,
 };
 use livedrop_domain::notifying::notifications::Reason;
 use livedrop_domain::people::accounts::SignIn;
@@ -46,6 +46,7 @@ fn mail_commands() -> BoxedStrategy<Command> {
         4 => mail_id().prop_map(|id| Command::Resend(Resend { id })),
         2 => vec(mail_id(), 0..4).prop_map(|ids| Command::ResendAll(ResendAll { ids })),
         2 => (vec(mail_id(), 0..4), vec(account(), 0..2)).prop_map(|(ids, unblocked)| Command::Wake(Wake { ids, unblocked })),
+        2 => vec(mail_id(), 0..4).prop_map(|ids| Command::ExtendOffers(ExtendOffers { ids })),
         2 => (drop_id(), news(), vec(account(), 0..3)).prop_map(|(drop_id, kind, accounts)| {
             Command::QueueNews(QueueNews { drop_id, kind, accounts, retry_in_ms: 1_000 })
         }),
