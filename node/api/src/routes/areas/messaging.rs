@@ -50,7 +50,10 @@ pub fn register(registry: &mut Registry) {
     routes.add::<op::ReadChannels, _>(messaging::channels);
     routes.add::<op::SetChannels, _>(messaging::set_channels).rejects(&[&INVALID_REQUEST]);
     routes.add::<op::ReadSellerAlerts, _>(seller_alerts::read);
-    routes.add::<op::SetSellerAlerts, _>(seller_alerts::set).rejects(&[&INVALID_REQUEST]);
+    routes
+        .add::<op::SetSellerAlerts, _>(seller_alerts::set)
+        .rejects(&[&INVALID_REQUEST])
+        .rejects_if(&WRONG_STATUS, "the cluster is not at state version 4 yet.");
     routes.add::<op::Unsubscribe, _>(messaging::unsubscribe).rejects(&[&NOT_FOUND]);
     routes
         .add::<op::ReceiveMailEvents, _>(crate::handlers::admin::bounces::receive)
