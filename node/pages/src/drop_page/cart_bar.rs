@@ -191,7 +191,7 @@ impl<'a> CartBar<'a> {
             offers_confirmation: identifies && will_need_code(context, drop),
             is_signed_in: account.is_some() && !context.lacks_address(),
             has_outbox: context.has_outbox(),
-            has_late_mail: context.api().has_late_mail(),
+            has_late_mail: cart.code.is_some() && context.api().has_late_mail(),
             hidden,
         }
     }
