@@ -224,7 +224,11 @@ async fn a_copy_of_an_older_drop_has_the_price_that_was_corrected_in_a_later_one
 async fn pages_of_one_place_have_each_of_its_products_once() {
     let mut potter = Potter::with_vases(1).await;
     potter.open_drop(1, 1).await;
-    let dahlia = |number: u64| json!({"create": {"name": format!("Dahlia {number}"), "price": euros(900), "on_shelf": number % 3}});
+    // Each variant has its own row in the index, so a read of it can end within a product.
+    let dahlia = |number: u64| {
+        let variants = ["red", "white", "yellow"].map(|name| json!({"name": name, "on_shelf": number % 3}));
+        json!({"create": {"name": format!("Dahlia {number}"), "price": euros(900), "variants": variants}})
+    };
     let batch: Vec<Value> = (0..150).map(dahlia).collect();
     potter.post("/v1/me/product_batches", json!({"items": batch})).await.expect(200);
 

@@ -208,3 +208,25 @@ fn ten_times_the_history_costs_no_request_more_rows() {
     }
     assert!(findings.is_empty(), "{}", findings.join("\n"));
 }
+
+#[test]
+fn products_in_many_open_drops_are_found_without_the_others() {
+    let runtime = runtime::Builder::new_current_thread().enable_all().max_blocking_threads(1).build().unwrap();
+    runtime.block_on(async {
+        let shop = shop().await;
+        let product = json!({"name": "Piece", "price": euros(4_900)});
+        for _ in 0..120 {
+            shop.advance(1);
+            let id = text_at(&shop.call("mira", "POST /v1/products", product.clone()).await, "id");
+            shop.call("mira", "POST /v1/drops", json!({"product_id": id, "stock": 1})).await;
+        }
+        let list = async || drop(shop.get("mira", "/v1/me/products?place=in_drop").await);
+        let few = count_rows(&shop, list).await;
+
+        shop.advance(1);
+        let batch = vec![json!({"create": product}); 500];
+        shop.call("mira", "POST /v1/me/product_batches", json!({"items": batch})).await;
+        let many = count_rows(&shop, list).await;
+        assert!(many <= few + 10, "it examines {few} rows, and then {many}");
+    });
+}

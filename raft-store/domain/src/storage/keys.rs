@@ -81,7 +81,7 @@ pub const SHELF_UNSETTLED: [u8; 2] = [0x2c, 4];
 pub const SHELF_BACKFILL: [u8; 2] = [0x2c, 5];
 /// `main drop` → the skus and goods of the items in its record.
 pub const SHELF_RECORD_NAMES: [u8; 2] = [0x2c, 6];
-/// `creator, product, variant`: the goods that have units on the shelf.
+/// `creator, list, product, variant`: the goods that have units on the shelf, and those in open drops.
 pub const SHELF_STOCKED: [u8; 2] = [0x2c, 7];
 /// How far the tallies from before state version 10 are in that index.
 pub const SHELF_STOCKED_BACKFILL: [u8; 2] = [0x2c, 8];

@@ -429,7 +429,7 @@ features! {
 
     /// Unlisted drops are in no index that the public reads.
     ListedIndexes = 10,
-    /// The goods that have units on the shelf are in an index.
+    /// The goods that have units on the shelf or in an open drop are in an index.
     StockedIndex = 10,
     /// Counts, corrections and the time given back after an outage reach all open drops, however many there are.
     AllOpenDrops = 10,

@@ -7,9 +7,8 @@ use std::collections::BTreeSet;
 
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::catalogue::products::{self, CatalogPosition, CatalogQuery, Product};
-use livedrop_domain::catalogue::shelf::{self, Counts};
-use livedrop_domain::selling::drops::{self, Stage};
-use livedrop_domain::{AccountId, FatalError, ProductId, View};
+use livedrop_domain::catalogue::shelf::{self, Counts, Stocked};
+use livedrop_domain::{FatalError, ProductId, View};
 use livedrop_proto::rest::shelf::ShelfPlace;
 
 use crate::AppState;
@@ -19,9 +18,7 @@ use crate::pagination::PageRequest;
 const STEP_PRODUCTS: usize = 100;
 /// After so many reads a page ends early.
 const STEPS_MAX: usize = 50;
-/// A creator with so many live or upcoming drops has all products examined.
-const OPEN_DROPS_MAX: usize = 100;
-/// So has one with so many products to check.
+/// A creator with so many products to check has all products examined.
 const TO_CHECK_MAX: usize = 2_000;
 
 /// Products, and where the next page begins.
@@ -55,7 +52,7 @@ pub async fn find(
 enum Candidates {
     /// All that match the query.
     Catalog,
-    Stocked,
+    Stocked(Stocked),
     Among(BTreeSet<ProductId>),
 }
 
@@ -64,27 +61,16 @@ fn candidates(view: &dyn View, query: CatalogQuery, place: ShelfPlace) -> Result
         return Ok(Candidates::Among(BTreeSet::new()));
     }
 
+    let has_index = shelf::has_stocked_index(view)?;
     match place {
-        ShelfPlace::OnShelf if query.text.is_empty() && shelf::has_stocked_index(view)? => Ok(Candidates::Stocked),
-        ShelfPlace::InDrop => in_open_drops(view, query.creator),
+        ShelfPlace::OnShelf if has_index && query.text.is_empty() => Ok(Candidates::Stocked(Stocked::OnShelf)),
+        ShelfPlace::InDrop if has_index => Ok(Candidates::Stocked(Stocked::InOpenDrop)),
         ShelfPlace::ToCheck => {
             let ids = shelf::to_check(view, query.creator, TO_CHECK_MAX)?;
             Ok(if ids.len() < TO_CHECK_MAX { Candidates::Among(BTreeSet::from_iter(ids)) } else { Candidates::Catalog })
         }
         _ => Ok(Candidates::Catalog),
     }
-}
-
-fn in_open_drops(view: &dyn View, creator: AccountId) -> Result<Candidates, FatalError> {
-    let mut ids = BTreeSet::new();
-    for stage in [Stage::Live, Stage::Upcoming] {
-        let open = drops::list_of_creator(view, creator, Some(stage), None, OPEN_DROPS_MAX)?;
-        if open.len() == OPEN_DROPS_MAX {
-            return Ok(Candidates::Catalog);
-        }
-        ids.extend(open.iter().flat_map(drops::Drop::product_ids));
-    }
-    Ok(Candidates::Among(ids))
 }
 
 struct Search<'a> {
@@ -99,9 +85,7 @@ impl Search<'_> {
         let mut shelves = shelf::Reader::new(view);
         let mut found = Vec::new();
         for (index, product) in examined.into_iter().enumerate() {
-            if !self.query.matches(&product)
-                || !shelves.product(product.id)?.iter().any(|counts| self.has_units(counts))
-            {
+            if !self.query.matches(&product) || !self.is_in_place(&mut shelves, product.id)? {
                 continue;
             }
             if found.len() == wanted {
@@ -129,7 +113,7 @@ impl Search<'_> {
         // One product more tells whether there is a next page.
         let mut found = match &self.candidates {
             Candidates::Catalog => return products::catalog(view, self.query, after, limit),
-            Candidates::Stocked => shelf::stocked_products(view, self.query.creator, before, limit + 1)?,
+            Candidates::Stocked(list) => shelf::stocked_products(view, self.query.creator, *list, before, limit + 1)?,
             Candidates::Among(ids) => {
                 let older = ids.iter().rev().skip_while(|id| before.is_some_and(|before| **id >= before));
                 let found = older.filter_map(|id| products::get(view, *id).transpose());
@@ -143,6 +127,14 @@ impl Search<'_> {
         found.truncate(limit);
         let position = found.last().map(|product| CatalogPosition::Product(product.id));
         Ok((found, position))
+    }
+
+    fn is_in_place(&self, shelves: &mut shelf::Reader, id: ProductId) -> Result<bool, FatalError> {
+        // No purchase changes what is on the shelf, so that list is exact.
+        if matches!(self.candidates, Candidates::Stocked(Stocked::OnShelf)) {
+            return Ok(true);
+        }
+        Ok(shelves.product(id)?.iter().any(|counts| self.has_units(counts)))
     }
 
     fn has_units(&self, counts: &Counts) -> bool {

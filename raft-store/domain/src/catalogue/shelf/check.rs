@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Good;
-use super::stocked;
+use super::stocked::{self, Stocked};
 use super::table::{self, DropList};
 use super::types::{Lot, Record, Units};
 use crate::catalogue::products;
@@ -57,12 +57,14 @@ pub(crate) fn check(view: &dyn View) -> Result<Option<String>, FatalError> {
         {
             index_keys.insert(table::check_key(product.creator_id, &good));
         }
-        if tally.on_shelf() > 0
-            && let Some(product) = products::get(view, good.product_id)?
-        {
-            let key = stocked::key(product.creator_id, &good);
-            if stocked::has_stocked_index(view)? || view.get(&key)?.is_some() {
-                index_keys.insert(key);
+        for list in Stocked::ALL {
+            if list.lists(&tally)
+                && let Some(product) = products::get(view, good.product_id)?
+            {
+                let key = list.key(product.creator_id, &good);
+                if stocked::has_stocked_index(view)? || view.get(&key)?.is_some() {
+                    index_keys.insert(key);
+                }
             }
         }
     }

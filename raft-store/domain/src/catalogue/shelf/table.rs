@@ -219,13 +219,18 @@ pub(super) fn listed_products(
     let mut found = Vec::new();
     let mut before = before.map(|id| id.bytes());
     while found.len() < limit {
-        // Each step passes over the other variants of a product.
-        let Some((key, _)) = rows::rows_before(view, prefix, before.as_ref().map(|id| &id[..]), 1)?.pop() else {
+        // The next scan passes over the remaining variants of the last product.
+        let wanted = limit - found.len();
+        let rows = rows::rows_before(view, prefix, before.as_ref().map(|id| &id[..]), wanted)?;
+        for (key, _) in &rows {
+            let id = id_at(key, prefix.len())?;
+            if before.replace(id) != Some(id) {
+                found.extend(products::get(view, ProductId::from_bytes(id))?.filter(|product| !product.retired));
+            }
+        }
+        if rows.len() < wanted {
             break;
-        };
-        let id = ProductId::from_bytes(id_at(&key, prefix.len())?);
-        before = Some(id.bytes());
-        found.extend(products::get(view, id)?.filter(|product| !product.retired));
+        }
     }
     Ok(found)
 }

@@ -51,18 +51,35 @@ fn older_leftovers_enter_the_index_of_stocked_goods() {
     let mut machine = Machine::at_version(9).and_product();
     machine.run(plain(1, 1)).unwrap();
     end(&mut machine, 1);
-    let stocked_ids = |machine: &Machine| -> Vec<ProductId> {
-        stocked_products(&machine.view, CREATOR, None, 9).unwrap().iter().map(|product| product.id).collect()
-    };
 
     machine.activate_latest_version();
     while !has_stocked_index(&machine.view).unwrap() {
         step(&mut machine);
     }
-    assert_eq!(stocked_ids(&machine), [PRODUCT]);
+    assert_eq!(stocked_ids(&machine, Stocked::OnShelf), [PRODUCT]);
+    assert_eq!(stocked_ids(&machine, Stocked::InOpenDrop), []);
 
     adjust(&mut machine, SELL_ONE).unwrap();
-    assert_eq!(stocked_ids(&machine), []);
+    assert_eq!(stocked_ids(&machine, Stocked::OnShelf), []);
+}
+
+#[test]
+fn older_open_drops_enter_the_index_of_stocked_goods() {
+    let mut machine = Machine::at_version(9).and_product();
+    machine.run(plain(1, 1)).unwrap();
+
+    machine.activate_latest_version();
+    while !has_stocked_index(&machine.view).unwrap() {
+        step(&mut machine);
+    }
+    assert_eq!(stocked_ids(&machine, Stocked::InOpenDrop), [PRODUCT]);
+
+    end(&mut machine, 1);
+    assert_eq!(stocked_ids(&machine, Stocked::InOpenDrop), []);
+}
+
+fn stocked_ids(machine: &Machine, list: Stocked) -> Vec<ProductId> {
+    stocked_products(&machine.view, CREATOR, list, None, 9).unwrap().iter().map(|product| product.id).collect()
 }
 
 #[test]
