@@ -145,7 +145,7 @@ impl<'a> NewRows<'a> {
         errors: &FieldErrors,
     ) -> Result<NewRowsView, PageError> {
         let drop = self.drop;
-        let form = shelf::refreshed(context, &self.form).await?;
+        let form = shelf::refreshed(context, &self.form, shelf::Counts::default()).await?;
         form.add_units_to(added);
         let mut items = ItemsView::new(&form, errors, &drop.product.price.currency, context.bucket().is_some());
         // The table above has one box for all prices of the page.

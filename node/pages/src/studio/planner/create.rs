@@ -112,7 +112,8 @@ pub async fn show(
     if is_plain_repeat && let Some(original) = &original {
         return repeat::render(&context, original, &form, &errors).await;
     }
-    page::render(&context, None, &form, &errors, None).await
+    let form = shelf::refreshed(&context, &form, shelf::Counts::of(products)).await?;
+    page::render_refreshed(&context, None, &form, &errors, None).await
 }
 
 pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: UploadForm) -> Result<Page, PageError> {

@@ -85,7 +85,18 @@ pub async fn render(
     errors: &FieldErrors,
     preview: Option<Preview>,
 ) -> Result<Page, PageError> {
-    let form = &shelf::refreshed(context, form).await?;
+    let form = shelf::refreshed(context, form, shelf::Counts::default()).await?;
+    render_refreshed(context, drop, &form, errors, preview).await
+}
+
+/// The same for a form that has the present counts already.
+pub async fn render_refreshed(
+    context: &RequestContext,
+    drop: Option<&Drop>,
+    form: &PlanForm,
+    errors: &FieldErrors,
+    preview: Option<Preview>,
+) -> Result<Page, PageError> {
     let currency = drop.map_or(form.get(Field::Currency), |drop| drop.product.price.currency.as_str());
     let finder = Finder::load(context, form).await?;
     let gains_cart = !form.is(Field::Cart, "off") && !drop.is_some_and(Drop::has_cart);

@@ -85,7 +85,7 @@ pub async fn render(
     form: &PlanForm,
     errors: &FieldErrors,
 ) -> Result<Page, PageError> {
-    let shown = shelf::refreshed(context, form).await?;
+    let shown = shelf::refreshed(context, form, shelf::Counts::default()).await?;
     let access = original.early.as_ref().unwrap_or(&original.drop).access.as_ref();
     let asks_for_code = access.is_some_and(|access| access.code);
     if !fits(&shown, errors, asks_for_code) {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use livedrop_proto::input::parse_count;
+use livedrop_proto::rest::models::Product;
 use livedrop_proto::rest::shelf::Shelf;
 use livedrop_translations::text;
 
@@ -99,17 +100,25 @@ impl ItemRow {
 }
 
 /// The present counts of the products in a form.
+#[derive(Default)]
 pub struct Counts(BTreeMap<String, Shelf>);
 
 impl Counts {
-    /// Also settles what the variants mean that were typed over.
-    async fn load(context: &RequestContext, form: &mut PlanForm) -> Result<Self, PageError> {
+    /// The counts that were read with these products.
+    pub fn of(products: Vec<Product>) -> Self {
+        Counts(products.into_iter().filter_map(|product| Some((product.id, product.shelf?))).collect())
+    }
+
+    /// Reads the counts that are missing, and settles what the variants mean that were typed over.
+    async fn load(mut self, context: &RequestContext, form: &mut PlanForm) -> Result<Self, PageError> {
         let rows = form.items.iter().filter(|row| row.origin != Origin::Photo && !row.product.is_empty());
-        let ids: BTreeSet<String> = rows.map(|row| row.product.clone()).collect();
-        let counts = Counts(crate::studio::shelf::load(context, &Vec::from_iter(ids)).await?);
-        counts.note_names(&mut form.items);
-        counts.note_skus(&mut form.items);
-        Ok(counts)
+        let ids = rows.map(|row| &row.product).filter(|id| !self.0.contains_key(*id));
+        let missing: BTreeSet<String> = ids.cloned().collect();
+        self.0.extend(crate::studio::shelf::load(context, &Vec::from_iter(missing)).await?);
+
+        self.note_names(&mut form.items);
+        self.note_skus(&mut form.items);
+        Ok(self)
     }
 
     /// A name that the product does not know is the row's new spelling. Any other stands for a count of its own.
@@ -198,15 +207,15 @@ impl Counts {
 
 /// The counts for a form that is to be saved.
 pub async fn for_saving(context: &RequestContext, form: &mut PlanForm) -> Result<Counts, PageError> {
-    let counts = Counts::load(context, form).await?;
+    let counts = Counts::default().load(context, form).await?;
     counts.complete(form);
     Ok(counts)
 }
 
-/// The form with the present counts, as it is to be shown.
-pub async fn refreshed(context: &RequestContext, form: &PlanForm) -> Result<PlanForm, PageError> {
+/// The form with the present counts, as it is to be shown. This request has just read those that are `known`.
+pub async fn refreshed(context: &RequestContext, form: &PlanForm, known: Counts) -> Result<PlanForm, PageError> {
     let mut shown = form.clone();
-    let supplies = Counts::load(context, &mut shown).await?.supplies(&shown);
+    let supplies = known.load(context, &mut shown).await?.supplies(&shown);
     for (row, supply) in shown.items.iter_mut().zip(supplies) {
         let Some(supply) = supply else { continue };
         if row.first_price.is_empty() {

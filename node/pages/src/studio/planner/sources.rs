@@ -57,6 +57,8 @@ async fn all_on_shelf(context: &RequestContext) -> Result<Vec<Product>, PageErro
             break;
         }
     }
+    // One more than fits is enough for the message that says so.
+    products.truncate(ITEMS_MAX + 1);
     products.reverse();
     Ok(products)
 }

@@ -12,23 +12,22 @@ use crate::selling::drops::{self, Drop, Stage};
 use crate::selling::orders::{self, Order};
 use crate::{DropId, FatalError, Feature, ProductId, View};
 
-type DropWithBatches = (Drop, BTreeMap<Good, u64>);
-
 /// How many of a drop's newest orders are searched for a sale or a hold.
 pub(super) const ORDERS_MAX: usize = 2_000;
 
 /// Reads counts. It keeps the drops that it has read, since the products on one page are mostly in the same few.
 pub struct Reader<'a> {
     view: &'a dyn View,
+    /// A response asks several times about each good.
+    tallies: BTreeMap<Good, Tally>,
     drops: BTreeMap<DropId, OpenDrop>,
     /// Whether all goods of a product are single units.
     has_only_pieces: BTreeMap<ProductId, bool>,
     last_sales: BTreeMap<DropId, BTreeMap<Good, Order>>,
     free: OpenDrops,
     newest_ids: BTreeMap<ProductId, Option<DropId>>,
-    /// The newest drops of products, as main drops with their batches.
-    newest: BTreeMap<DropId, DropWithBatches>,
-    item_keys: BTreeMap<DropId, BTreeMap<Good, String>>,
+    main_drops: BTreeMap<DropId, Drop>,
+    lots: BTreeMap<DropId, BTreeMap<Good, Planned>>,
     awaited: BTreeMap<DropId, BTreeMap<Good, u64>>,
 }
 
@@ -37,17 +36,26 @@ struct OpenDrop {
     now: BTreeMap<Good, Units>,
 }
 
+/// What a main drop has planned of a good.
+#[derive(Default)]
+struct Planned {
+    /// The key of its last item.
+    key: String,
+    batch: u64,
+}
+
 impl<'a> Reader<'a> {
     pub fn new(view: &'a dyn View) -> Self {
         Reader {
             view,
+            tallies: BTreeMap::new(),
             drops: BTreeMap::new(),
             has_only_pieces: BTreeMap::new(),
             last_sales: BTreeMap::new(),
             free: OpenDrops::default(),
             newest_ids: BTreeMap::new(),
-            newest: BTreeMap::new(),
-            item_keys: BTreeMap::new(),
+            main_drops: BTreeMap::new(),
+            lots: BTreeMap::new(),
             awaited: BTreeMap::new(),
         }
     }
@@ -55,6 +63,7 @@ impl<'a> Reader<'a> {
     /// The counts of the variants that have had units, ordered by name. Drops can name variants that the product does not.
     pub fn product(&mut self, product_id: ProductId) -> Result<Vec<Counts>, FatalError> {
         let mut tallies = table::tallies(self.view, product_id)?;
+        self.tallies.extend(tallies.iter().cloned());
         tallies.retain(|(_, tally)| tally.renamed_to.is_none());
         tallies.into_iter().map(|(good, tally)| self.counts_with_former_names(&good, tally)).collect()
     }
@@ -68,7 +77,26 @@ impl<'a> Reader<'a> {
 
     /// The earlier names of a variant, which drops may still use.
     pub fn former_names(&self, good: &Good) -> Result<Vec<String>, FatalError> {
-        Ok(table::tally(self.view, good)?.former_names.unwrap_or_default())
+        Ok(self.tally(good)?.former_names.unwrap_or_default())
+    }
+
+    fn tally(&self, good: &Good) -> Result<Tally, FatalError> {
+        match self.tallies.get(good) {
+            Some(known) => Ok(known.clone()),
+            None => table::tally(self.view, good),
+        }
+    }
+
+    fn spellings(&self, good: &Good) -> Result<Vec<Good>, FatalError> {
+        table::spellings_by(good, |good| self.tally(good))
+    }
+
+    /// Newest first. The tally tells whether there are any, which spares most goods a scan.
+    fn open_drop_ids(&self, good: &Good) -> Result<Vec<DropId>, FatalError> {
+        if self.tally(good)?.in_drops.open_items == 0 {
+            return Ok(Vec::new());
+        }
+        table::drop_ids(self.view, good, DropList::Open)
     }
 
     /// The units that another drop can take over, by their main drops, in the order in which it would.
@@ -85,12 +113,8 @@ impl<'a> Reader<'a> {
     /// The units that planned drops await, by their main drops.
     pub fn awaited_in_drops(&mut self, good: &Good) -> Result<BTreeMap<DropId, u64>, FatalError> {
         let mut by_drop = BTreeMap::new();
-        if self.newest_drop_id(good.product_id)?.is_none() {
-            return Ok(by_drop);
-        }
-
-        for good in table::spellings(self.view, good)? {
-            for id in table::drop_ids(self.view, &good, DropList::Open)? {
+        for good in self.spellings(good)? {
+            for id in self.open_drop_ids(&good)? {
                 let by_good = match self.awaited.entry(id) {
                     Entry::Occupied(known) => known.into_mut(),
                     Entry::Vacant(unknown) => {
@@ -108,29 +132,31 @@ impl<'a> Reader<'a> {
 
     /// Whether a product is made fresh for each drop.
     pub fn is_fresh(&mut self, product: &Product) -> Result<bool, FatalError> {
-        match product.fresh {
-            Some(is_fresh) => Ok(is_fresh),
-            None => Ok(self.newest_drop(product.id)?.is_some_and(|(drop, _)| drop.is_fresh(product.id))),
+        if let Some(is_fresh) = product.fresh {
+            return Ok(is_fresh);
         }
+        let Some(id) = self.newest_drop_id(product.id)? else { return Ok(false) };
+        Ok(self.main_drop(id)?.is_fresh(product.id))
     }
 
     /// The batch of a good in the newest drop of its product.
     pub fn last_batch(&mut self, good: &Good) -> Result<u64, FatalError> {
-        let spellings = table::spellings(self.view, good)?;
-        let Some((_, batches)) = self.newest_drop(good.product_id)? else { return Ok(0) };
-        Ok(spellings.iter().filter_map(|good| batches.get(good)).sum())
+        let Some(id) = self.newest_drop_id(good.product_id)? else { return Ok(0) };
+        let spellings = self.spellings(good)?;
+        let lots = self.lots(id)?;
+        Ok(spellings.iter().filter_map(|good| lots.get(good)).map(|planned| planned.batch).sum())
     }
 
     /// The key of a good's item in the newest drop of its product, or else in a drop that still offers it.
     pub fn item_key(&mut self, good: &Good) -> Result<Option<String>, FatalError> {
         let Some(newest_id) = self.newest_drop_id(good.product_id)? else { return Ok(None) };
-        let spellings = table::spellings(self.view, good)?;
+        let spellings = self.spellings(good)?;
         if let Some(key) = self.key_in(newest_id, &spellings)? {
             return Ok(Some(key));
         }
 
         for spelling in &spellings {
-            if let Some(&id) = table::drop_ids(self.view, spelling, DropList::Open)?.iter().min() {
+            if let Some(&id) = self.open_drop_ids(spelling)?.iter().min() {
                 return self.key_in(id, &spellings);
             }
         }
@@ -138,14 +164,25 @@ impl<'a> Reader<'a> {
     }
 
     fn key_in(&mut self, id: DropId, spellings: &[Good]) -> Result<Option<String>, FatalError> {
-        let keys = match self.item_keys.entry(id) {
+        let lots = self.lots(id)?;
+        Ok(spellings.iter().find_map(|good| lots.get(good)).map(|planned| planned.key.clone()))
+    }
+
+    fn lots(&mut self, id: DropId) -> Result<&BTreeMap<Good, Planned>, FatalError> {
+        let main_id = self.main_drop(id)?.id;
+        Ok(match self.lots.entry(main_id) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(unknown) => {
-                let lots = table::record(self.view, table::main_drop(self.view, id)?.id)?.lots;
-                unknown.insert(lots.into_iter().map(|lot| (lot.good, lot.sku)).collect())
+                let mut by_good: BTreeMap<Good, Planned> = BTreeMap::new();
+                for lot in table::record(self.view, main_id)?.lots {
+                    let batch = lot.known_batch();
+                    let planned = by_good.entry(lot.good).or_default();
+                    planned.key = lot.sku;
+                    planned.batch += batch;
+                }
+                unknown.insert(by_good)
             }
-        };
-        Ok(spellings.iter().find_map(|good| keys.get(good)).cloned())
+        })
     }
 
     fn newest_drop_id(&mut self, product_id: ProductId) -> Result<Option<DropId>, FatalError> {
@@ -155,16 +192,11 @@ impl<'a> Reader<'a> {
         })
     }
 
-    fn newest_drop(&mut self, product_id: ProductId) -> Result<Option<&DropWithBatches>, FatalError> {
-        let Some(id) = self.newest_drop_id(product_id)? else { return Ok(None) };
-        Ok(Some(match self.newest.entry(id) {
+    fn main_drop(&mut self, id: DropId) -> Result<&Drop, FatalError> {
+        Ok(match self.main_drops.entry(id) {
             Entry::Occupied(known) => known.into_mut(),
-            Entry::Vacant(unknown) => {
-                let drop = table::main_drop(self.view, id)?;
-                let lots = table::record(self.view, drop.id)?.lots;
-                unknown.insert((drop, sums(lots.iter().map(|lot| (lot.good.clone(), lot.known_batch())))))
-            }
-        }))
+            Entry::Vacant(unknown) => unknown.insert(table::main_drop(self.view, id)?),
+        })
     }
 
     fn counts_with_former_names(&mut self, good: &Good, mut tally: Tally) -> Result<Counts, FatalError> {
@@ -172,7 +204,7 @@ impl<'a> Reader<'a> {
         let mut counts = self.counts_of(good, tally)?;
         for name in former_names {
             let former = good.named(&name);
-            let part = self.counts_of(&former, table::tally(self.view, &former)?)?;
+            let part = self.counts_of(&former, self.tally(&former)?)?;
             counts.made += part.made;
             counts.available += part.available;
             counts.held += part.held;
@@ -185,7 +217,7 @@ impl<'a> Reader<'a> {
 
     /// Whether it is a one-off piece: one unit of it was ever made. The only XL among many shirts is none.
     pub fn is_one_off(&mut self, good: &Good) -> Result<bool, FatalError> {
-        if table::tally(self.view, good)?.made() != 1 {
+        if self.tally(good)?.made() != 1 {
             return Ok(false);
         }
         if let Some(known) = self.has_only_pieces.get(&good.product_id) {
@@ -200,7 +232,7 @@ impl<'a> Reader<'a> {
 
     /// The last paid order of a good that has sold units, if it is among the newest orders of its drop.
     pub fn last_sale(&mut self, good: &Good) -> Result<Option<Order>, FatalError> {
-        let mut tally = table::tally(self.view, good)?;
+        let mut tally = self.tally(good)?;
         self.add_purchases(good, &mut tally)?;
         let Some(id) = tally.last_sold_in else { return Ok(None) };
         if tally.sold() == 0 {

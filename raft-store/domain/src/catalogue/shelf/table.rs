@@ -112,13 +112,21 @@ fn add_loose(tx: &mut Tx, creator: AccountId, good: &Good, units: i64) -> Result
 
 /// The good under its present name.
 pub(super) fn current(view: &dyn View, good: &Good) -> Result<Good, FatalError> {
-    Ok(tally(view, good)?.renamed_to.map_or_else(|| good.clone(), |name| good.named(&name)))
+    Ok(tally(view, good)?.present_name(good))
 }
 
 /// The good under its present name, and then under its former ones, which drops may still use.
 pub(super) fn spellings(view: &dyn View, good: &Good) -> Result<Vec<Good>, FatalError> {
-    let mut all = vec![current(view, good)?];
-    let former = tally(view, &all[0])?.former_names.unwrap_or_default();
+    spellings_by(good, |good| tally(view, good))
+}
+
+/// The same for a caller that has some of the tallies already.
+pub(super) fn spellings_by(
+    good: &Good,
+    tally_of: impl Fn(&Good) -> Result<Tally, FatalError>,
+) -> Result<Vec<Good>, FatalError> {
+    let mut all = vec![tally_of(good)?.present_name(good)];
+    let former = tally_of(&all[0])?.former_names.unwrap_or_default();
     all.extend(former.iter().map(|name| good.named(name)));
     Ok(all)
 }

@@ -168,6 +168,11 @@ pub(super) struct Origin {
 }
 
 impl Tally {
+    /// The good that this is the tally of, under its present name.
+    pub(super) fn present_name(&self, good: &Good) -> Good {
+        self.renamed_to.as_ref().map_or_else(|| good.clone(), |name| good.named(name))
+    }
+
     pub(super) fn on_shelf(&self) -> u64 {
         self.in_drops.left.saturating_add_signed(self.loose)
     }

@@ -16,7 +16,8 @@ use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, ProductId
 
 /// A sale by link tells neither whether a product keeps nor how large its batch is, unless it has had no other drop.
 pub(super) fn newest_drop_id(view: &dyn View, product_id: ProductId) -> Result<Option<DropId>, FatalError> {
-    let Some(newest) = drops::ids_of_product(view, product_id, 1)?.pop() else { return Ok(None) };
+    let ids = drops::ids_of_product(view, product_id, 2)?;
+    let [newest, _] = ids[..] else { return Ok(ids.first().copied()) };
     let newest_listed = if Feature::ListedIndexes.is_active(view)? {
         drops::listed(view, Filter::of_product(product_id), None, 1)?.pop()
     } else {
