@@ -69,7 +69,11 @@ impl CookieJar {
     fn find<'a>(headers: &'a HeaderMap, prefix: &str, name: &str) -> Option<&'a str> {
         // Other software on the same domain may set cookies that are not ASCII.
         let lines = headers.get_all(COOKIE).iter().filter_map(|line| std::str::from_utf8(line.as_bytes()).ok());
-        let mut cookies = lines.flat_map(Cookie::split_parse).flatten();
+
+        // A view asks for several cookies, and parsing all of them each time would be a sixth of its work.
+        let may_match = |pair: &&str| pair.strip_prefix(prefix).is_some_and(|rest| rest.starts_with(name));
+        let pairs = lines.flat_map(|line| line.split(';')).map(str::trim_ascii_start);
+        let mut cookies = pairs.filter(may_match).flat_map(Cookie::parse);
         let found = cookies.find(|cookie| cookie.name().strip_prefix(prefix) == Some(name))?;
         found.value_raw().filter(|value| !value.is_empty() && value.is_ascii())
     }
@@ -140,6 +144,14 @@ mod tests {
         let near = headers("localhost", cookies);
         assert_eq!(CookieJar::for_request(&near).read(&near, SESSION_COOKIE), Some("planted"));
         assert_eq!(CookieJar::for_request(&near).read(&near, CSRF_COOKIE), None);
+    }
+
+    #[test]
+    fn a_cookie_is_found_only_by_its_whole_name() {
+        let mut sent = headers("shop.example", "");
+        let cookies = "__Host-livedrop_form_2=longer; \u{2000}__Host-livedrop_form=planted;__Host-livedrop_form=ours";
+        sent.insert(COOKIE, HeaderValue::from_bytes(cookies.as_bytes()).expect("headers may have UTF-8"));
+        assert_eq!(CookieJar::for_request(&sent).read(&sent, CSRF_COOKIE), Some("ours"));
     }
 
     #[test]
