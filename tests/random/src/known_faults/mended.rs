@@ -14,6 +14,7 @@ use crate::steps::{
 
 pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
     drop_is_run_again_twice,
+    unlisted_drop_with_a_limit_is_run_again,
     early_access_is_cancelled,
     menu_is_duplicated,
     sizes_are_respelled_while_on_sale,
@@ -290,6 +291,11 @@ fn pick(buyer: Person, skus: &[Sku], version: Version) -> Step {
 fn drop_is_run_again_twice() -> Vec<Step> {
     let again = |copy| manage(Manage::RunAgain { copy });
     vec![publish(mugs(1)), manage(Manage::End), again(B), again(Label('C'))]
+}
+
+fn unlisted_drop_with_a_limit_is_run_again() -> Vec<Step> {
+    let plan = Plan { is_unlisted: true, limit: 2, ..mugs(1) };
+    vec![publish(plan), manage(Manage::End), manage(Manage::RunAgainInStudio { copy: B })]
 }
 
 fn early_access_is_cancelled() -> Vec<Step> {

@@ -56,8 +56,13 @@ fn terms(drop: &DropView) -> Value {
     })
 }
 
-/// A limit that is the planner's share of the stock follows the stock of the copy, unless it is one.
+/// A limit that is the planner's share of the stock follows the stock of the copy, unless it is one. An unlisted drop gets
+/// no such share.
 fn limit_by_stock(original: &DropView, copy: &DropView) -> Option<u64> {
+    if original.is_unlisted() {
+        return None;
+    }
+
     let expects_rush =
         original.waiting_room.is_some() || original.protected == Some(true) && has_opened_at_once(original);
     if expects_rush && products(original).iter().any(|(units, limit)| *units > 1 && limit.is_none()) {

@@ -186,6 +186,10 @@ impl PlanForm {
         if methods::are_off_for_own_limit(drop) {
             return;
         }
+        // An unlisted drop gets no limit by default, so its limit was typed, and an empty field would remove it.
+        if drop.is_unlisted() {
+            return;
+        }
 
         let automatic = supplies.customer_limit(self.scarcity());
         // One per customer is more likely a rule of the seller than a share of the stock.
