@@ -77,7 +77,8 @@ fn after_setup((setup, later): (Vec<TestRequest>, Vec<Proposal>)) -> Vec<Proposa
 /// Two creators with a product each, two buyers, two live drops of the first creator and one with a draw, a paid order,
 /// some pictures, a payment intent and a webhook endpoint, with any supported state version, mostly the latest. The
 /// buyers share a mailbox, and sometimes the second drop and the draw are protected. The second drop may be the early access
-/// of a third, or a timed edition. Sometimes the drops have carts, and then a second order joins the parcel of the paid one.
+/// of a third or a timed edition, have its own checkout, or pay into an account that the gateway has restricted since.
+/// Sometimes the drops have carts, and then a second order, which may be paid too, joins the parcel of the first.
 fn setup_requests() -> impl Strategy<Value = Vec<TestRequest>> {
     let drops = (commands::schedule(1), commands::schedule(2), commands::drop_with_draw());
     let version = prop_oneof![2 => Just(state_version::LATEST), 1 => 1..state_version::LATEST];
@@ -112,6 +113,11 @@ fn setup_requests() -> impl Strategy<Value = Vec<TestRequest>> {
             (other.options.timed_edition, other.low_stock_threshold) = (Some(true), 0);
             other.ends_at = Some(livedrop_domain::Timestamp(600_000));
         }
+        if other.hold_ms % 16 == 3 {
+            other.options.checkout_url = Some("https://example.com/pay".into());
+        }
+        let is_restricted = other.hold_ms % 16 == 5;
+        let pays_second_order = has_carts && other.hold_ms.is_multiple_of(5);
         for drop in [&mut one, &mut other] {
             drop.options.payment_methods = Some(livedrop_domain::books::payments::Methods::ALL);
             drop.options.methods_despite_card_limit = Some(drop.hold_ms.is_multiple_of(2));
@@ -125,6 +131,12 @@ fn setup_requests() -> impl Strategy<Value = Vec<TestRequest>> {
             false => opening.push(drops::Command::Schedule(other).into()),
         }
         opening.extend(if has_carts { commands::paid_cart() } else { commands::paid_order() });
+        if pays_second_order {
+            opening.extend(commands::successful_payment(2));
+        }
+        if is_restricted {
+            opening.push(commands::restriction());
+        }
         opening.extend(commands::stored_pictures());
         opening.push(sandbox::Command::Create(commands::intent(1)).into());
         opening.push(webhooks::Command::Create(commands::endpoint(1)).into());

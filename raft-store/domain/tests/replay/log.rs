@@ -7,9 +7,9 @@ use livedrop_domain::operating::{https, members};
 use livedrop_domain::people::{accounts, reports};
 use livedrop_domain::selling::{draws, drops, waitlist, withdrawals};
 use livedrop_domain::storage::codec;
-use livedrop_domain::{Command, Request, Timestamp};
+use livedrop_domain::{Command, Request, SessionId, Timestamp};
 
-use crate::replay::commands::{CURRENT_PICKS, CURRENT_VERSION};
+use crate::replay::commands::{CURRENT_PICKS, CURRENT_VERSION, LINK_IDS};
 use crate::replay::history::{Proposal, TestRequest};
 use crate::replay::replica::Replica;
 use crate::replay::targets::{resolve_messaging_target, resolve_order_target, resolve_shipping_target, resolve_target};
@@ -128,6 +128,7 @@ fn resolve_placeholders(replica: &Replica, now: Timestamp, command: &mut Command
             let account = accounts::get(&replica.view, *account_id).expect("in-memory reads do not fail");
             *epoch = account.and_then(|account| account.session_epoch);
         }
+        Command::Accounts(accounts::Command::SignInByLink(command)) => resolve_sign_in_link(replica, now, command),
         Command::Waitlist(waitlist::Command::Join(waitlist::Join {
             drop_id, account_id, picks: Some(picks), ..
         }))
@@ -150,6 +151,18 @@ fn resolve_placeholders(replica: &Replica, now: Timestamp, command: &mut Command
             advance.through += advance.from;
         }
         _ => {}
+    }
+}
+
+/// Uses a valid link and its account if there is one, since hardly any random pair matches.
+fn resolve_sign_in_link(replica: &Replica, now: Timestamp, command: &mut accounts::SignInByLink) {
+    for link_id in LINK_IDS.map(SessionId::from_u128) {
+        let link = accounts::sign_in_link(&replica.view, link_id, command.secret_hash, now);
+        if let Some(link) = link.expect("in-memory reads do not fail") {
+            command.link_id = link_id;
+            command.sign_in.account_id = link.account.id;
+            return;
+        }
     }
 }
 

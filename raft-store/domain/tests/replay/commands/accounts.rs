@@ -9,6 +9,9 @@ use proptest::sample::select;
 
 use super::CURRENT_VERSION;
 
+/// The numbers of all sign-in links.
+pub const LINK_IDS: std::ops::Range<u128> = 21..24;
+
 pub fn account_commands() -> BoxedStrategy<AnyCommand> {
     let email = prop_oneof![Just("One@example.com"), Just("TWO@example.com"), Just("one@example.com"), Just("nobody")];
     let hash = || (0..3_u8).prop_map(|byte| [byte; 32]);
@@ -115,7 +118,7 @@ fn api_key_commands() -> BoxedStrategy<AnyCommand> {
 fn vouching_commands() -> BoxedStrategy<AnyCommand> {
     let external_id = select(vec!["member-1", "member-1", "member-2", "member-2", ""]);
     let email = select(vec!["six@example.com", "seven@example.com", "One@example.com", "kim@example.com"]);
-    let link_id = || (21..24_u128).prop_map(SessionId::from_u128);
+    let link_id = || LINK_IDS.prop_map(SessionId::from_u128);
     let sign_in = || {
         (session(), account()).prop_map(|(session_id, account_id)| accounts::SignIn {
             session_id,

@@ -51,6 +51,11 @@ pub fn connected_creator() -> [Command; 3] {
     ]
 }
 
+/// The gateway restricts the account of [`connected_creator`].
+pub fn restriction() -> Command {
+    ReportStatus { account_id: "acct_1".into(), checks: 1, status: Status::Restricted, wallet_domain: None }.into()
+}
+
 /// The drop, with buyers who pay its creator.
 pub fn direct(drop: drops::Schedule) -> drops::Schedule {
     let terms = SellerTerms { direct: Some(Mode::Live), fee_basis_points: 500, no_fee_countries: Vec::new() };

@@ -31,9 +31,9 @@ mod shipping;
 mod waitlist;
 mod webhooks;
 
-pub use accounts::register;
+pub use accounts::{LINK_IDS, register};
 pub use carts::{paid_cart, rates, second_product, with_cart};
-pub use connect::{connected_creator, direct};
+pub use connect::{connected_creator, direct, restriction};
 pub use draws::drop_with_draw;
 use livedrop_domain::catalogue::products;
 use livedrop_domain::machine::scheduler::Tick;
@@ -47,7 +47,7 @@ use proptest::prelude::*;
 use proptest::strategy::Union;
 pub use rooms::{room_commands, room_setup};
 pub use sandbox::intent;
-pub use shipping::paid_order;
+pub use shipping::{paid_order, successful_payment};
 pub use waitlist::CURRENT_PICKS;
 pub use webhooks::endpoint;
 

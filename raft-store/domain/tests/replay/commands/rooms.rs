@@ -9,7 +9,7 @@ use livedrop_domain::operating::members;
 use livedrop_domain::people::accounts::{self, Role};
 use livedrop_domain::selling::claims::{Digest, Sources};
 use livedrop_domain::selling::drops::{
-    self, ChangeStatus, DropOptions, Edit, ItemTerms, NewItem, NewTerms, Schedule, Shares,
+    self, ChangeStatus, DropOptions, Edit, ItemChange, ItemTerms, NewItem, NewTerms, Schedule, Shares,
 };
 use livedrop_domain::selling::orders::{PlaceOrder, SetLine, Unlock};
 use livedrop_domain::selling::{draws, waitlist};
@@ -214,6 +214,10 @@ fn edit() -> impl Strategy<Value = Edit> {
         3 => (0..8_u32).prop_map(|limit| Edit { per_customer_limit: Some(limit), ..empty_edit() }),
         1 => (1_000..20_000_u64).prop_map(|ms| Edit { hold_ms: Some(ms), ..empty_edit() }),
         1 => any::<bool>().prop_map(move |has_cart| with(DropOptions::default().cart(Some(has_cart)))),
+        1 => (sku(), prop::bool::weighted(0.3)).prop_map(|(sku, is_open)| {
+            let change = ItemChange { sku, waitlist_open: Some(is_open), ..ItemChange::default() };
+            Edit { changes: Some(vec![change]), ..empty_edit() }
+        }),
     ]
 }
 

@@ -8,12 +8,13 @@ use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
 
-use super::creator;
+use super::{any_place_order, creator};
 
 pub fn shelf_commands() -> BoxedStrategy<Command> {
     let end = (drop_id(), creator())
         .prop_map(|(drop_id, creator_id)| Command::from(drops::End(drops::ChangeStatus { drop_id, creator_id })));
-    prop_oneof![4 => adjustment(), 2 => schedule(), 2 => edit(), 1 => save(), 1 => end].boxed()
+    let hold = any_place_order().prop_map(Command::from);
+    prop_oneof![4 => adjustment(), 2 => schedule(), 2 => edit(), 1 => save(), 1 => end, 2 => hold].boxed()
 }
 
 fn drop_id() -> impl Strategy<Value = DropId> {
@@ -23,6 +24,8 @@ fn drop_id() -> impl Strategy<Value = DropId> {
 fn adjustment() -> impl Strategy<Value = Command> {
     let change = prop_oneof![
         3 => (0..5_u64, any::<bool>()).prop_map(|(units, cancels_holds)| Change::SoldElsewhere { units, cancels_holds }),
+        // More than is free, so that the sale meets a hold.
+        2 => (5..25_u64, any::<bool>()).prop_map(|(units, cancels_holds)| Change::SoldElsewhere { units, cancels_holds }),
         2 => (0..4_u64).prop_map(|units| Change::CameBack { units }),
         1 => (0..4_u64, any::<bool>(), drop_id())
             .prop_map(|(units, cancels_holds, drop_id)| Change::SoldFromDrop { units, cancels_holds, drop_id }),

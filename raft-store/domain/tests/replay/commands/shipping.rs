@@ -47,10 +47,20 @@ pub fn paid_order() -> Vec<AnyCommand> {
         metadata: None,
     };
     let address = SealedAddress { day: 30, key_id: [30; 8], sealed: vec![9; 9] };
-    let (gateway, method) = (Gateway::Sandbox, "pm_card".to_owned());
+    let set_address =
+        SetAddress { order_id, buyer_id, country: parse("DE"), address, ships_with: None, region: None, others: None };
+
+    let mut commands = vec![orders::Command::Place(place).into(), Command::SetAddress(set_address).into()];
+    commands.extend(successful_payment(1));
+    commands
+}
+
+/// The first buyer pays the order with this number.
+pub fn successful_payment(number: u128) -> [AnyCommand; 3] {
+    let order_id = OrderId::from_u128(number);
     let terms = PaymentTerms {
-        gateway,
-        method,
+        gateway: Gateway::Sandbox,
+        method: "pm_card".into(),
         hold_ms: 60_000,
         give_up_ms: 60_000,
         hold_on_decline: None,
@@ -60,20 +70,9 @@ pub fn paid_order() -> Vec<AnyCommand> {
         accepted_terms: None,
     };
     let report = |attempt, result| payments::Command::Report(Report { order_id, attempt, result }).into();
-    vec![
-        orders::Command::Place(place).into(),
-        Command::SetAddress(SetAddress {
-            order_id,
-            buyer_id,
-            country: parse("DE"),
-            address,
-            ships_with: None,
-            region: None,
-            others: None,
-        })
-        .into(),
-        payments::Command::Pay(Pay { order_id, buyer_id, terms }).into(),
-        report(1, Outcome::Created { intent_id: "pi_1".into() }),
+    [
+        payments::Command::Pay(Pay { order_id, buyer_id: AccountId::from_u128(0), terms }).into(),
+        report(1, Outcome::Created { intent_id: format!("pi_{number}") }),
         report(2, Outcome::Succeeded),
     ]
 }
