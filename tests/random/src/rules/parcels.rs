@@ -78,6 +78,8 @@ fn is_sellers_choice(moment: &Moment, earlier: Option<&Parcel>, parcel: &Parcel)
             Refund::Everything => is_sent || has_lost_free_shipping,
         },
         Step::Manage { action: Manage::RefundItem { .. }, .. } => pays_too_much && is_sent || has_lost_free_shipping,
+        // A lost dispute takes an order out of the parcel as a full refund does, and the others have been paid.
+        Step::AfterSale { action: AfterSale::Dispute { is_lost: true, .. }, .. } => has_lost_free_shipping,
         // Nobody is charged later, so she bears a rise. She can also keep what it costs less.
         Step::AfterSale {
             action: AfterSale::MoveParcel { refund, .. } | AfterSale::CorrectRates { refund }, ..
