@@ -63,8 +63,7 @@ fn limit_by_stock(original: &DropView, copy: &DropView) -> Option<u64> {
         return None;
     }
 
-    let expects_rush =
-        original.waiting_room.is_some() || original.protected == Some(true) && has_opened_at_once(original);
+    let expects_rush = original.waiting_room.is_some() || original.draw.is_some() || original.protected == Some(true);
     if expects_rush && products(original).iter().any(|(units, limit)| *units > 1 && limit.is_none()) {
         return None;
     }
@@ -85,10 +84,6 @@ fn products(drop: &DropView) -> Vec<(u64, Option<u32>)> {
         products.entry(drop.product_of(&item.sku)).or_insert((0, limit)).0 += item.stock;
     }
     products.into_values().collect()
-}
-
-fn has_opened_at_once(drop: &DropView) -> bool {
-    seconds_of(drop.starts_at) <= seconds_of(drop.created_at)
 }
 
 fn has_cutoff(drop: &DropView) -> bool {
