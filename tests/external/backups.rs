@@ -25,7 +25,8 @@ const SERVICE: &str = include_str!("../../cluster-config/systemd/livedrop-backup
 /// Gives a command the credentials that `init` has written.
 const AS_OPERATOR: &str = "set -a; . shop/livedropctl.env;";
 /// Prints each call on one line, with the path of its file and without the data.
-const TRACE_READS: &str = "strace -f --seccomp-bpf --successful-only --decode-fds=path --string-limit=0 \
+/// Each thread gets a file of its own: in a shared one, calls that overlap are split over two lines.
+const TRACE_READS: &str = "strace -ff --seccomp-bpf --successful-only --decode-fds=path --string-limit=0 \
                            -e trace=read,pread64,copy_file_range,sendfile";
 /// The header of a picture's file, by which a backup notices that its copy was cut short.
 const HEADER_BYTES: u64 = 24;
@@ -84,7 +85,8 @@ impl Machine {
     fn let_five_minutes_pass(&self) -> usize {
         assert!(TIMER.contains("\nOnCalendar=*:1/5\n") && TIMER.contains("\nFixedRandomDelay=true\n"));
         let command = SERVICE.lines().find_map(|line| line.strip_prefix("ExecStart=/usr/bin/")).unwrap();
-        self.run(&format!("{AS_OPERATOR} {TRACE_READS} -o reads {command}"));
+        self.run(&format!("{AS_OPERATOR} {TRACE_READS} -o thread-reads {command}"));
+        self.run("cat thread-reads.* >reads && rm thread-reads.*");
         fs::read_dir(self.path("repository/data/snapshots")).unwrap().count()
     }
 
