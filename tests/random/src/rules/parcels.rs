@@ -75,6 +75,8 @@ fn is_sellers_choice(moment: &Moment, earlier: Option<&Parcel>, parcel: &Parcel)
             Refund::OneUnit(_) | Refund::WithdrawnUnits => pays_too_much || has_lost_free_shipping,
             // Postage that was spent goes back only with everything. The quote has the figure.
             Refund::UnitAndShare(_) => pays_too_much && is_sent || has_lost_free_shipping,
+            // An order without units has only money left, so all of it is as good as a named amount.
+            Refund::Everything if moment.order_before().is_some_and(|order| order.units_left() == 0) => true,
             Refund::Everything => is_sent || has_lost_free_shipping,
         },
         Step::Manage { action: Manage::RefundItem { .. }, .. } => pays_too_much && is_sent || has_lost_free_shipping,
