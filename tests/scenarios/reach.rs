@@ -25,6 +25,8 @@ const DEVICES_MAX: usize = 10_000;
 const ENTRIES_PER_RANGE: u64 = 3;
 const DEVICES_PER_RANGE: u64 = 500;
 const MAILS_PER_RANGE: u64 = 1_000;
+/// A range has only the mails that can be sent in this time, so a slow machine needs more ranges.
+const RANGE_SECONDS: u64 = 2;
 /// The most entries besides: the drop itself, and background activity.
 const OTHER_ENTRIES: u64 = 20;
 /// How long the relay and the service may take, whatever it costs.
@@ -119,7 +121,8 @@ pub async fn run(
     let used = Usage::read(cluster).await?.since(&before);
     let last_push = last_push.saturating_duration_since(opens_at);
     report.add_line(format!("{followers} heard by mail, and {devices} by push; {} log entries", used.entries));
-    let ranges = (devices as u64).div_ceil(DEVICES_PER_RANGE) + (followers as u64).div_ceil(MAILS_PER_RANGE);
+    let mail_ranges = (followers as u64).div_ceil(MAILS_PER_RANGE).max(last_mail.as_secs().div_ceil(RANGE_SECONDS));
+    let ranges = (devices as u64).div_ceil(DEVICES_PER_RANGE) + mail_ranges;
     let most = ENTRIES_PER_RANGE * ranges + OTHER_ENTRIES;
     ensure!(used.entries <= most, "the log grew by {} entries; the limit is {most}", used.entries);
     Ok((report, Reach { followers, devices, used, before_mib, peak_mib, last_push, last_mail }))
